@@ -1582,7 +1582,11 @@ paths:
         - {name: asset, in: query, description: "Up to 100 asset codes, with commas between them", schema: {type: string}}
         - {$ref: "#/components/parameters/Cursor"}
         - {$ref: "#/components/parameters/Limit"}
-        - {name: order, in: query, description: "With `relevance`, the best matches of `q` come first", schema: {type: string, enum: [newest, relevance], default: newest}}
+        - {name: order, in: query, description: "With `relevance`, the best matches of `q` come first. By price, trials and other currencies come last", schema: {type: string, enum: [newest, relevance, cheapest, dearest], default: newest}}
+        - {name: frequency, in: query, description: "A subscription's period, such as R/P1D, or `irregular`; `once` for one file, and `calls` for an API", schema: {type: string}}
+        - {name: min_price, in: query, description: "In minor units. Either bound leaves out trials and other currencies", schema: {type: string, pattern: "^[0-9]+$"}}
+        - {name: max_price, in: query, description: "In minor units; 0 finds what is free", schema: {type: string, pattern: "^[0-9]+$"}}
+        - {name: currency, in: query, description: "The currency in which prices are compared", schema: {type: string, default: CNY}}
       responses:
         "200":
           description: Offers, which name neither a split nor a customer
@@ -1611,6 +1615,7 @@ paths:
                         calls: {$ref: "#/components/schemas/CallOffer"}
                   total: {type: integer, description: "The matches; it includes stopped listings that lie on other pages"}
                   sectors: {type: array, items: {type: string}, description: "The sectors with matches, whatever `sector` says"}
+                  frequencies: {type: array, items: {type: string}, description: "Up to 100 frequencies with matches, whatever `frequency` says"}
                   next_cursor: {type: string}
                   stamp: {$ref: "#/components/schemas/Stamp"}
         "400": {$ref: "#/components/responses/Problem"}
@@ -1726,7 +1731,7 @@ paths:
       summary: The orders that the caller is a party of, or whose asset it owns or regulates; all of them for auditors
       parameters:
         - {name: delivered, in: query, description: the delivered digest, schema: {$ref: "#/components/schemas/Hex32"}}
-        - {name: details, in: query, description: "adds `deposit`, `sale`, `holding`, `refund` and `refundable` to the orders that have them", schema: {type: boolean}}
+        - {name: details, in: query, description: "adds `account`, `deposit`, `sale`, `holding`, `refund` and `refundable` to the orders that have them", schema: {type: boolean}}
         - {name: asset, in: query, schema: {type: string}}
         - {name: status, in: query, schema: {type: string, examples: [SETTLED]}}
         - {$ref: "#/components/parameters/Cursor"}

@@ -3,6 +3,11 @@
 #include <set>
 #include <string_view>
 
+#include "contracts/core/checks.h"
+#include "contracts/core/records.h"
+#include "contracts/market/listings/plans.h"
+#include "contracts/money/meter_records.h"
+#include "contracts/odrl/odrl_usable.h"
 #include "ledger/model/policy_keys.h"
 #include "ledger/model/state_keys.h"
 #include "node/index/state_range.h"
@@ -20,6 +25,32 @@ void add_written(const StateWrites& writes, std::string_view prefix, std::set<st
          write != writes.end() && write->first.starts_with(prefix); ++write) {
         names.insert(write->first.substr(prefix.size()));
     }
+}
+
+ShopRow make_shop_row(const StateSnapshot& state, const wire::ListingRecord& listing) {
+    const ReadView& view = *state.view;
+    const wire::CreateListing& terms = listing.terms();
+    const auto plan = contracts::plan_of(view, listing.id());
+    const auto calls = contracts::find_call_offer(view, listing.id());
+    wire::Money price = terms.price();
+    if (!terms.has_price()) {
+        price = calls ? calls->price()
+                      : contracts::least_payment(terms.constraints()).value_or(wire::Money());
+    }
+    std::string frequency = calls ? "calls" : "once";
+    if (plan->plan().subscription()) {
+        const auto dataset =
+            contracts::peek<wire::DatasetRecord>(view, keys::dataset(terms.asset()));
+        frequency = contracts::or_blank(dataset)->dataset().accrual_periodicity();
+    }
+    return {.sector = listing.sector(),
+            .created_ms = listing.created_ms(),
+            .valid_until_ms = terms.valid_until_ms(),
+            .publicity = reports::publicity_of(view, state.time, listing),
+            .price = contracts::amount_of(price),
+            .currency = price.currency(),
+            .frequency = frequency.empty() ? "irregular" : frequency,
+            .is_trial = plan->plan().trial()};
 }
 
 }  // namespace
@@ -60,6 +91,7 @@ bool ShopIndex::follow_changes(Height head) {
         ledger_.walk_changes(level_.next(), [&](Height height, const StateWrites& writes) {
             add_written(writes, "listing/", listings);
             add_written(writes, "asset/", assets);
+            add_written(writes, "dataset/", assets);
             add_written(writes, statements, assets);
             read += writes.size() + 1;
             reached = height;
@@ -106,9 +138,7 @@ void ShopIndex::put(const StateSnapshot& state, const Bytes& value) {
     auto& listings = rows_[listing.terms().asset()];
     listings.erase(listing.id());
     if (listing.status() == wire::LISTED && state.time.value < listing.terms().valid_until_ms()) {
-        listings[listing.id()] = {listing.sector(), listing.created_ms(),
-                                  listing.terms().valid_until_ms(),
-                                  reports::publicity_of(*state.view, state.time, listing)};
+        listings[listing.id()] = make_shop_row(state, listing);
     }
     if (listings.empty()) {
         rows_.erase(listing.terms().asset());

@@ -11,6 +11,7 @@
 #include <optional>
 #include <string>
 
+#include "ledger/base/amount.h"
 #include "node/ledger_service.h"
 #include "node/reports/public_listing.h"
 
@@ -21,6 +22,10 @@ struct ShopRow {
     std::uint64_t created_ms = 0;
     std::uint64_t valid_until_ms = 0;
     reports::Publicity publicity;
+    Amount price;           // of the licence, or else of its calls or of one download
+    std::string currency;   // empty if all of these are free
+    std::string frequency;  // a subscription's period or "irregular"; otherwise "once" or "calls"
+    bool is_trial = false;
 };
 
 class ShopIndex {

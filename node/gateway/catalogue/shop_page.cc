@@ -5,6 +5,7 @@
 #include <boost/json/object.hpp>
 #include <set>
 #include <tuple>
+#include <utility>
 
 #include "contracts/core/records.h"
 #include "ledger/base/number.h"
@@ -22,24 +23,55 @@ namespace {
 
 namespace json = boost::json;
 
-// BOUND: for one request, the listings that the rules find stopped, and the assets that it names.
+// BOUND: for one request, the listings that the rules find stopped, and the assets and frequencies that it names.
 constexpr std::size_t kStoppedOffersMax = 100;
 constexpr std::size_t kShopAssetsMax = 100;
+constexpr std::size_t kShopFrequenciesMax = 100;
 constexpr double kOffersPerToken = 20;
 
 // A listing's score, time and id; the greatest comes first. A cursor joins them with "_", and leaves out a score of 0.
-using ShopPlace = std::tuple<unsigned, std::uint64_t, std::string>;
+using ShopPlace = std::tuple<Amount, std::uint64_t, std::string>;
+
+enum class ShopOrder : std::uint8_t { kNewest, kRelevance, kCheapest, kDearest };
 
 struct ShopQuestion {
     std::optional<std::string> sector;
+    std::optional<std::string> frequency;
+    std::optional<Amount> min_price;
+    std::optional<Amount> max_price;
+    std::string currency;
     std::set<std::string> assets;       // empty: all
     std::optional<SearchResult> found;  // what ?q= matches
-    bool is_by_relevance = false;
-    ShopPlace before{UINT32_MAX, 0, {}};
+    ShopOrder order = ShopOrder::kNewest;
+    std::optional<ShopPlace> before;
     std::size_t limit = 0;
 
-    // Nothing for an asset that is not asked for. All have 0 unless they are ordered by relevance.
-    [[nodiscard]] std::optional<unsigned> score_of(const std::string& asset) const {
+    // A free trial would otherwise make the dearest product the cheapest.
+    [[nodiscard]] bool can_compare(const ShopRow& row) const {
+        return !row.is_trial && (row.price.is_zero() || row.currency == currency);
+    }
+
+    [[nodiscard]] bool fits_price(const ShopRow& row) const {
+        return (!min_price && !max_price) ||
+               (can_compare(row) && row.price >= min_price.value_or(row.price) &&
+                row.price <= max_price.value_or(row.price));
+    }
+
+    // A price that cannot be compared scores 0, and so comes last in both directions.
+    [[nodiscard]] Amount score_of(const ShopRow& row, unsigned relevance) const {
+        if (order == ShopOrder::kRelevance) {
+            return Amount(relevance);
+        }
+        if (order == ShopOrder::kNewest || !can_compare(row)) {
+            return {};
+        }
+        return order == ShopOrder::kCheapest
+                   ? Amount(UINT64_MAX).minus(row.price).value_or(Amount())
+                   : row.price.plus(Amount(1)).value_or(row.price);
+    }
+
+    // Nothing for an asset that is not asked for.
+    [[nodiscard]] std::optional<unsigned> relevance_of(const std::string& asset) const {
         if (!assets.empty() && !assets.contains(asset)) {
             return std::nullopt;
         }
@@ -52,9 +84,7 @@ struct ShopQuestion {
         }
         const Relevance relevance =
             found->relevance[static_cast<std::size_t>(code - found->codes.begin())];
-        return is_by_relevance
-                   ? static_cast<unsigned>(Relevance::kNone) - static_cast<unsigned>(relevance)
-                   : 0;
+        return static_cast<unsigned>(Relevance::kNone) - static_cast<unsigned>(relevance);
     }
 };
 
@@ -62,7 +92,8 @@ struct ShopMatches {
     std::set<ShopPlace, std::greater<>> best;  // those after the cursor that one request may read
     bool has_more = false;
     std::size_t total = 0;
-    std::set<std::string> sectors;  // whatever ?sector= says
+    std::set<std::string> sectors;      // whatever ?sector= says
+    std::set<std::string> frequencies;  // whatever ?frequency= says
 };
 
 Result<ShopPlace> read_shop_cursor(const std::string& cursor) {
@@ -71,7 +102,7 @@ Result<ShopPlace> read_shop_cursor(const std::string& cursor) {
         parts.insert(parts.begin(), "0");
     }
     if (parts.size() == 3 && given_id('L')(parts[2])) {
-        const auto score = parse_whole<unsigned>(parts[0]);
+        const auto score = Amount::parse(parts[0]);
         const auto time = parse_whole<std::uint64_t>(parts[1]);
         if (score && time) {
             return ShopPlace{*score, *time, parts[2]};
@@ -80,10 +111,38 @@ Result<ShopPlace> read_shop_cursor(const std::string& cursor) {
     return tl::unexpected(bad_cursor());
 }
 
+Result<std::optional<Amount>> read_shop_price(const Call& call, const std::string& name) {
+    const auto written = call.parameter(name);
+    if (!written) {
+        return std::optional<Amount>();
+    }
+    const auto amount = Amount::parse(*written);
+    if (!amount) {
+        return fail(Code::kBadRequest, name + ": write a whole number of minor units");
+    }
+    return std::optional(*amount);
+}
+
+Result<ShopOrder> read_shop_order(const Call& call) {
+    const std::string written = call.parameter("order").value_or("newest");
+    for (const auto& [name, order] :
+         {std::pair("newest", ShopOrder::kNewest), std::pair("relevance", ShopOrder::kRelevance),
+          std::pair("cheapest", ShopOrder::kCheapest), std::pair("dearest", ShopOrder::kDearest)}) {
+        if (written == name) {
+            return order;
+        }
+    }
+    return fail(Code::kBadRequest, "order: write newest, relevance, cheapest or dearest");
+}
+
 Result<ShopQuestion> read_shop_question(SearchIndex& index, const Call& call,
                                         const MaybeViewer& viewer) {
     ShopQuestion question;
     question.sector = call.parameter("sector");
+    question.frequency = call.parameter("frequency");
+    question.currency = call.parameter("currency").value_or("CNY");
+    SANQUAN_TRY_ASSIGN(question.min_price, read_shop_price(call, "min_price"));
+    SANQUAN_TRY_ASSIGN(question.max_price, read_shop_price(call, "max_price"));
     SANQUAN_TRY_ASSIGN(question.limit, read_limit(call));
     if (const auto codes = call.parameter("asset")) {
         for (const std::string& code : split_at(*codes, ',')) {
@@ -97,11 +156,7 @@ Result<ShopQuestion> read_shop_question(SearchIndex& index, const Call& call,
     if (const auto cursor = call.parameter("cursor")) {
         SANQUAN_TRY_ASSIGN(question.before, read_shop_cursor(*cursor));
     }
-    const std::string order = call.parameter("order").value_or("newest");
-    question.is_by_relevance = order == "relevance";
-    if (!question.is_by_relevance && order != "newest") {
-        return fail(Code::kBadRequest, "order: write newest or relevance");
-    }
+    SANQUAN_TRY_ASSIGN(question.order, read_shop_order(call));
     if (call.parameter("q")) {
         SANQUAN_TRY_ASSIGN(question.found, find_all_assets(index, call, viewer));
     }
@@ -111,17 +166,25 @@ Result<ShopQuestion> read_shop_question(SearchIndex& index, const Call& call,
 Result<ShopMatches> match_offers(ShopIndex& index, const ShopQuestion& question, bool only_public) {
     ShopMatches matches;
     const auto note = [&](const std::string& asset, const std::string& id, const ShopRow& row) {
-        const auto score = question.score_of(asset);
-        if (!score) {
+        const auto relevance = question.relevance_of(asset);
+        if (!relevance || !question.fits_price(row)) {
             return;
         }
-        matches.sectors.insert(row.sector);
-        if (question.sector && *question.sector != row.sector) {
+        const bool fits_sector = !question.sector || *question.sector == row.sector;
+        const bool fits_frequency = !question.frequency || *question.frequency == row.frequency;
+        if (fits_frequency) {
+            matches.sectors.insert(row.sector);
+        }
+        if (fits_sector && matches.frequencies.size() < kShopFrequenciesMax) {
+            matches.frequencies.insert(row.frequency);
+        }
+        if (!fits_sector || !fits_frequency) {
             return;
         }
         ++matches.total;
-        if (std::tie(*score, row.created_ms, id) < question.before) {
-            matches.best.emplace(*score, row.created_ms, id);
+        const Amount score = question.score_of(row, *relevance);
+        if (!question.before || std::tie(score, row.created_ms, id) < *question.before) {
+            matches.best.emplace(score, row.created_ms, id);
         }
         if (matches.best.size() > question.limit + kStoppedOffersMax) {
             matches.best.erase(std::prev(matches.best.end()));
@@ -179,7 +242,7 @@ Result<Answer> shop_page(const LedgerService& ledger, Indexes& indexes, const Ca
             break;
         }
         ++read;
-        cursor = score == 0 ? "" : std::to_string(score) + '_';
+        cursor = score.is_zero() ? "" : score.to_string() + '_';
         cursor += std::to_string(time) + '_' + id;
         if (auto offer = offer_json(state, ledger.chain(), id, viewer, call.received, effective)) {
             offers.emplace_back(*std::move(offer));
@@ -190,6 +253,7 @@ Result<Answer> shop_page(const LedgerService& ledger, Indexes& indexes, const Ca
     body["offers"] = std::move(offers);
     body["total"] = matches.total - stopped;
     body["sectors"] = json::array(matches.sectors.begin(), matches.sectors.end());
+    body["frequencies"] = json::array(matches.frequencies.begin(), matches.frequencies.end());
     if (matches.has_more || read < matches.best.size()) {
         body["next_cursor"] = cursor;
     }

@@ -1,4 +1,4 @@
-// The shop: the listings that can be ordered now, newest first. Gateway threads.
+// The shop: the listings that can be ordered now, filtered and sorted. Gateway threads.
 #pragma once
 
 #include "node/gateway/views/viewer.h"
