@@ -87,7 +87,9 @@ async function refund(wish) {
   const all = main.getByText('The seller has given back ¥500.00');
   if ((await firstOf({ refund: button('Refund'), all }, {})) === 'all') return 'OK';
   await clerk.click('Refund');
-  await clerk.fill({ ...(wish.money && { Sum: wish.money.split(':')[0] }), Reason: 'A late day' });
+  // The form may still hold the sum of an attempt that was given up.
+  const sum = wish.money ?? (await page.getByText('You can give back up to').innerText());
+  await clerk.fill({ Sum: yuanIn(sum).toFixed(2), Reason: 'A late day' });
   await clerk.click('Continue');
   const sights = { signing: page.locator('[data-test=signing]'), OK: page.getByText('This sum was refunded before') };
   if ((await firstOf(sights, {})) === 'signing') await stage.sign(page);
@@ -108,7 +110,9 @@ async function buy(wish) {
   const isSaved = new Promise((resolve) => page.once('download', (file) => resolve(file.saveAs(wish.out))));
   // A page has no setting for its patience, so its clock skips the rest of the wait.
   page.on('response', (answer) => {
-    if (answer.url().includes('/v1/files/') && !answer.ok())
+    // A renewal first asks for one byte, without patience. The wait begins only with the download after that.
+    const isOneByte = answer.url().includes('order=') && answer.request().headers().range === 'bytes=0-0';
+    if (answer.url().includes('/v1/files/') && !answer.ok() && !isOneByte)
       return shiftClock(wish.clock_ms + PAGE_PATIENCE_MS - wish.patience_ms);
   });
   const seen = (await (wish.job === 'renew' ? renew() : order(wish))) ?? (await receive());

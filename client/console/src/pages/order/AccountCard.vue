@@ -2,11 +2,12 @@
 <script setup lang="ts">
 import { computed } from 'vue';
 import { count, dateTime, money, PartyName, percent, t, word } from '../../frame';
-import { accountOf } from '../../shared/orders/account';
+import { accountOf } from '../../shared/records/order-account';
 import type { OrderView } from '../../shared/orders/view';
 
 const { view } = defineProps<{ view: OrderView }>();
 const account = computed(() => accountOf(view));
+const paid = computed(() => (view.deposit ?? view.order).paid.filter(({ amount }) => Number(amount)));
 const sum = (part: { amount: string }) => money(part.amount || 0, account.value.price.currency);
 </script>
 
@@ -32,8 +33,8 @@ const sum = (part: { amount: string }) => money(part.amount || 0, account.value.
         <dt>{{ t('卖方迄今应得', 'Earned so far') }}</dt>
         <dd>{{ sum(account.earned) }}</dd>
       </template>
-      <template v-for="(part, index) in (view.deposit ?? view.order).paid" :key="index">
-        <dt><PartyName :id="part.organisation" /> · {{ word(part.part) }}</dt>
+      <template v-for="(part, index) in paid" :key="index">
+        <dt>{{ t('已付给', 'Paid to') }} <PartyName :id="part.organisation" /> · {{ word(part.part) }}</dt>
         <dd>{{ sum(part) }}</dd>
       </template>
       <template v-if="view.refund">

@@ -2,7 +2,7 @@
 <script setup lang="ts">
 import { computed } from 'vue';
 import { count, dateTime, link, LoadState, money, PartyName, percent, t, useLoad, word } from '../../frame';
-import { accountOf, total } from '../../shared/orders/account';
+import { accountOf, total } from '../../shared/records/order-account';
 import OrderBadge from '../../shared/orders/OrderBadge.vue';
 import { loadOrders } from '../../shared/orders/view';
 import { type Listing, RECORDS_MAX } from '../../shared/records/records';

@@ -51,8 +51,8 @@ watch(
     <p class="lead">
       {{
         t(
-          '找到数据，放心使用。企业和公共机构在此买卖数据使用许可，权属、授权和每笔付款都记入多方共管的账本。',
-          'Find data that you can rely on. Companies and public bodies license it here, and a shared ledger records every owner, licence and payment.',
+          '企业和公共机构在此买卖数据使用许可，权属、授权和每笔付款都记入多方共管的账本。',
+          'Companies and public bodies license data here, and a shared ledger records every owner, licence and payment.',
         )
       }}
     </p>

@@ -3,7 +3,7 @@
 import { computed } from 'vue';
 import { count, money, t } from '../../frame';
 import { isClosed } from '../records/records';
-import { accountOf } from './account';
+import { accountOf } from '../records/order-account';
 import { division, type OrderView } from './view';
 
 const { view } = defineProps<{ view: OrderView }>();

@@ -1,7 +1,7 @@
 <!-- An order's state. -->
 <script setup lang="ts">
 import type { Case } from '../../frame/refunds';
-import { badgesOf } from './account';
+import { badgesOf } from '../records/order-account';
 
 defineProps<{ view: Case }>();
 </script>

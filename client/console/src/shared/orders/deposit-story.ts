@@ -2,16 +2,16 @@
 import type { api } from '@sanquan/client';
 import { hasPassed, money, t, type Beat } from '../../frame';
 
-/** The steps that are left for a deposit without an open complaint. */
+/** The steps that are left for a deposit without an open complaint. They name no party, because nobody has to act. */
 export function depositSteps(deposit: api.Deposit): Beat[] {
-  const { buyer, rest, term_ends_ms, refund_basis_points, subscription, returning } = deposit;
+  const { rest, term_ends_ms, refund_basis_points, subscription, returning } = deposit;
   const left = money(rest);
   if (subscription && !hasPassed(term_ends_ms)) {
     const detail = t(
       `价款按月付给卖方。版次中断或不符合约定的，买方可就余额 ${left} 投诉。`,
       `The seller is paid month by month. If editions stop or are wrong, the buyer can complain about the ${left} that is left.`,
     );
-    return [{ title: t('接收版次，或投诉', 'Receive editions, or complain'), party: buyer, ms: term_ends_ms, detail }];
+    return [{ title: t('接收版次，或投诉', 'Receive editions, or complain'), ms: term_ends_ms, detail }];
   }
   const unserved = subscription
     ? t('未获交付部分的价款退回买方。', 'What was paid for editions that never came goes back to the buyer.')
@@ -28,7 +28,7 @@ export function depositSteps(deposit: api.Deposit): Beat[] {
     `服务不符合约定的，买方可就余额 ${left} 投诉。`,
     `If the service fails, the buyer can complain about the ${left} that is left.`,
   );
-  return [{ title: t('调用或投诉', 'Call, or complain'), party: buyer, ms: term_ends_ms, detail }, payout];
+  return [{ title: t('调用或投诉', 'Call, or complain'), ms: term_ends_ms, detail }, payout];
 }
 
 export function depositEnding({ status, drawn, refunded, closed_ms: ms }: api.Deposit): Beat | undefined {

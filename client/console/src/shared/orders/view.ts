@@ -4,7 +4,7 @@ import { get, hasRules4 } from '../../frame';
 import { isDisputed, outcomeOf, refundOf, WHOLE, type Case, type Outcome } from '../../frame/refunds';
 import { loadCase } from '../disputes/dispute';
 import { isClosed, loadList, myId, type Order, type PaymentTerms } from '../records/records';
-import { accountOf } from './account';
+import { accountOf } from '../records/order-account';
 
 export type OrderView = Case &
   PaymentTerms & {

@@ -1,7 +1,7 @@
 // The voucher of one trade, for whoever may see it.
 import type { api } from '@sanquan/client';
 import { date, download, get, getBytes, ledgerTime, money, Problem, status, t } from '../../frame';
-import { accountOf } from '../orders/account';
+import { accountOf } from '../records/order-account';
 
 /** The proof ends at the settlement, so its cover must tell of later refunds. Some readers may see a trade, but not its order. */
 async function loadRefundText(order: string): Promise<string | undefined> {

@@ -2,7 +2,7 @@
 import type { api } from '@sanquan/client';
 import { hasPassed, t } from '../../frame';
 import { holdsDeposit, isDisputed, type Case } from '../../frame/refunds';
-import { isClosed } from '../records/records';
+import { isClosed } from './records';
 
 export const total = (parts: ({ amount?: string } | undefined)[]) =>
   parts.reduce((sum, part) => sum + BigInt(part?.amount || 0), 0n);
