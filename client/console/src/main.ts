@@ -1,5 +1,5 @@
 // Starts the console.
-import 'element-plus/dist/index.css';
+import './frame/widgets.css';
 import './frame/style.css';
 import './shared/forms/desk.css';
 import { createApp, watch } from 'vue';

@@ -25,6 +25,8 @@ function visibleTexts() {
     const own = element.matches('details:not([open])') ? [] : [...element.childNodes];
     const written = own.filter((node) => node.nodeType === Node.TEXT_NODE).map((node) => node.data);
     const mayBeForeign = Boolean(element.closest('[translate=no], body [lang]'));
+    if (element.matches('dt + dd') && element.innerText.trim() === element.previousElementSibling.innerText)
+      texts.push({ text: element.innerText, isEcho: true });
     for (const text of [written.join(' '), element.placeholder])
       if (text?.trim()) texts.push({ text: text.trim(), mayBeForeign });
   }
@@ -32,7 +34,8 @@ function visibleTexts() {
 }
 
 export async function wrongWords(page, language) {
-  return (await page.evaluate(visibleTexts)).flatMap(({ text, mayBeForeign }) => {
+  return (await page.evaluate(visibleTexts)).flatMap(({ text, mayBeForeign, isEcho }) => {
+    if (isEcho) return [`a value that repeats its label: ${text}`];
     const found = Object.keys(MACHINE_TEXT).filter((kind) => MACHINE_TEXT[kind].test(text));
     if (CONSTANT.test(text.replace(BORROWED, ''))) found.push('a constant');
     if (language === 'zh' && !mayBeForeign && /[A-Za-z]{2}/.test(text.replace(BORROWED, ''))) found.push('English');

@@ -215,6 +215,7 @@ async function isDeclined() {
 
 async function getsNewKey() {
   const file = await appliesForNewKey();
+  await office.sees('Ask the contact that it gave when it joined');
   await stage.shot(founder.page, 'team-claim');
   await stage.shot(office.page, 'team-claim-office');
   const evidence = fileOf('letter.pdf', '%PDF-1.4 A sealed letter of the legal representative');

@@ -149,12 +149,13 @@ test('the proofreader finds machine text, except where it may stand', async () =
   wrong.push('2026-12-26T03:51:41Z', 'not a party', '签名门限');
   const sample = await stage.browser.newPage();
   await sample.setContent(`${wrong.map((text) => `<p>${text}</p>`).join('')}
+    <dl><dt>授权</dt><dd>授权</dd></dl>
     <p class="code">X-FERRY</p><p translate="no">Lake Ferry</p><details><summary>详情</summary>S01<p>S01</p></details>`);
   const found = await wrongWords(sample, 'zh');
   await sample.close();
   assert.deepEqual(
     found.map((fault) => fault.split(': ')[1]),
-    wrong,
+    [...wrong, '授权'],
   );
 });
 

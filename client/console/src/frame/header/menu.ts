@@ -45,7 +45,8 @@ export const entries = computed(() => entriesFor(me.value?.roles, hasRules4() ? 
 
 /** Buyers, sellers and offices share the pages of products and orders, so these stay under the entry that led there. */
 const SHARED_PAGES = ['product', 'order', 'dispute', 'record'];
-export const markedPage = computed<string>((before) =>
-  before && SHARED_PAGES.includes(route.page) ? before : route.page,
-);
+export const markedPage = computed<string>((before = 'shop') => {
+  if (route.page === 'order' && before === 'shop') return 'purchases';
+  return SHARED_PAGES.includes(route.page) ? before : route.page;
+});
 export const markedEntry = computed(() => entries.value.find(({ pages }) => pages.includes(markedPage.value)));
