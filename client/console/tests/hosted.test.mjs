@@ -30,7 +30,7 @@ async function receives({ page }, expected, start) {
   assert(readFileSync(await file.path()).equals(expected.buffer));
 }
 
-/** The key file of a new employee with this one power. */
+/** The key file of a new employee with only these powers. */
 async function hire(power, label = power) {
   const [profile, reply, network] = [label, `${label}.json`, 'client.toml'].map((name) => join(stage.profile, name));
   const words = ['--profile', profile, 'team', 'join', SELLER, '--network', network, '-o', reply];
@@ -190,7 +190,8 @@ test('the listing ends with the salesperson’s key, and the administrator keeps
 });
 
 test('one employee begins a sale and another finishes it, in Chinese and with one signature each', async () => {
-  const employee = async (name) => openDesk(stage, await hire('sell', name), { address: '#/products', language: 'zh' });
+  const employee = async (name) =>
+    openDesk(stage, await hire('sell,publish', name), { address: '#/products', language: 'zh' });
   const approve = (office, subject) => stage.play('cli', ['approve', subject, '--wait', '--as', office]);
   const first = await employee('wang');
   await first.follow('出售数据');
@@ -226,6 +227,9 @@ test('one employee begins a sale and another finishes it, in Chinese and with on
   await second.sees('待办：签署上架');
   await stage.shot(second.page, 'walk-list');
   await second.follow('春茶产量');
+  await second.sees('这些条件已为本单位保存');
+  await second.page.setViewportSize({ width: 390, height: 844 });
+  await stage.shot(second.page, 'walk-phone');
   await second.click('签署上架');
   await second.page.locator('[data-test=sign]:enabled').waitFor();
   await stage.shot(second.page, 'walk-second');
@@ -242,5 +246,6 @@ test('one employee begins a sale and another finishes it, in Chinese and with on
   await second.follow('销售与交付');
   await second.page.locator('[data-state=review]').waitFor();
   const { rows: tasks } = (await stage.play('get', ['/v1/waiting', 'X-SECRECY-AUTHORITY'])).tables[0];
-  assert(Date.parse(tasks.find(({ subject }) => subject === asset).deadline) > Date.now(), JSON.stringify(tasks));
+  const [{ valid_until_ms: correctedMs }] = (await stage.play('get', [`/v1/assets/${asset}`])).asset.reviews;
+  assert(Number(tasks.find(({ subject }) => subject === asset).deadline) > Number(correctedMs));
 });

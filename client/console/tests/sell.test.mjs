@@ -116,11 +116,18 @@ test('terms that an earlier release kept in the browser are taken over, and bad 
   assert.equal((await stage.play('get', [`/v1/assets/${asset}`])).asset.stage, 'PROCESSED');
 });
 
-test('a sole owner without saved terms gets one short form, and one signature', async () => {
+test('a sole owner without saved terms gets one short form, and is asked again for a listing that was lost', async () => {
   const asset = await stage.play('asset', [sellerId]);
   await approve('secrecy-authority', asset);
   await seller.visit(`product/${asset}`);
-  await seller.act('Put it on sale', { Price: '80' });
+  await seller.click('Put it on sale');
+  await seller.fill({ Price: '80' });
+  await seller.click('Continue');
+  await seller.page.locator('[data-test=sign]:enabled').waitFor();
+  const refuse = (route) => route.fulfill({ status: 400, json: { code: 'BAD_REQUEST' } });
+  await seller.page.route(/dry-run/, refuse, { times: 1 });
+  assert.match(await stage.sign(seller.page), /^You become the seller.*¥80.00/s);
+  assert.match(await stage.sign(seller.page), /^You offer.*¥80.00/s);
   const [{ terms }] = (await stage.play('get', [`/v1/market/listings?asset=${asset}`])).listings;
   assert.equal(terms.price.amount, '8000');
 });

@@ -38,7 +38,7 @@ const tabs = computed(() =>
     <PageTabs :label="t('产品栏目', 'Sections of Products')" :current="id" :tabs="tabs" />
     <OffersTab v-if="id === 'offers'" />
     <FilesTab v-else-if="id === 'files'" />
-    <ProductList v-else />
+    <div v-else><ProductList /></div>
   </template>
   <ActionDialog />
 </template>

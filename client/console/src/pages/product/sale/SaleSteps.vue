@@ -70,7 +70,7 @@ const beats = computed(() =>
     <h2>{{ t('销售状态', 'State of the sale') }}</h2>
     <NoticeBar :kind="state.tone" :title="state.title">
       <a v-if="state.name === 'on-sale'" :href="link('product', way.listing)">{{
-        t('查看商品页，或调整价格', 'See the offer, or change its price')
+        t('查看商品页、调整价格或更新文件', 'See the offer, change its price or update its file')
       }}</a>
       <div v-for="(step, index) in state.steps" :key="index">
         <p>
@@ -128,3 +128,9 @@ const beats = computed(() =>
     </details>
   </section>
 </template>
+
+<style scoped>
+.facts {
+  margin-top: 16px;
+}
+</style>
