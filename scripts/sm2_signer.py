@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""An example of a signing program (docs/operate/devices.md): it signs with SM2 through the openssl command.
+"""An example of a signing program (docs/reference/key-devices.md): it signs with SM2 through the openssl command.
 
 An encrypted key file stands for the card. The key's name is that file's absolute path, and the PIN is its passphrase.
 For a real card, replace the class Card with calls into its maker's library.

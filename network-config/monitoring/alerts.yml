@@ -1,4 +1,4 @@
-# docs/operate/monitor.md says what to do about each alert. Give each network a job of its own, whose name begins with sanquan.
+# docs/reference/incidents.md says what to do about each alert. Give each network a job of its own, whose name begins with sanquan.
 groups:
   - name: sanquan
     rules:

@@ -16,7 +16,7 @@ constexpr const char* kHelpOfBackup = R"(Examples:
   sanquan-node backup --config net/nodes/NAME/node.toml --to backups/monday
 
 The node may keep running. The backup holds every block that it had reported when the command began, and the state. It holds
-no keys and no votes, and it is not encrypted. What else belongs in the safe: docs/operate/recover.md.
+no keys and no votes, and it is not encrypted. What else belongs in the safe: docs/operate/backup.md.
 )";
 
 constexpr const char* kHelpOfRestore = R"(Examples:
@@ -63,7 +63,7 @@ int run_backup(const BackupFlags& flags) {
     }
     std::cout << "backed up " << config->name << " at block " << height->value << " to "
               << flags.folder
-              << "\nThe backup holds no keys; docs/operate/recover.md lists what belongs in the "
+              << "\nThe backup holds no keys; docs/operate/backup.md lists what belongs in the "
                  "safe.\n";
     return kExitOk;
 }

@@ -20,7 +20,7 @@ in and beside the data directory, and from each --from. It builds and verifies a
 It keeps the old data, changes no source and no vote log, and can be repeated after an interruption.
 
 The exit code is 0 if the ledger verifies, 5 if blocks are gone, and 9 if a source that may have them was not heard.
-See docs/operate/recover.md.
+See docs/operate/history.md.
 )";
 
 struct RepairFlags {

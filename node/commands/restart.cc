@@ -26,7 +26,7 @@ Use this when so many validators have lost their vote logs that the rest cannot 
 this stopped node's ledger ends and writes the restart order. If nodes differ, choose the latest epoch, then the highest view,
 then the highest block. A node that was still fetching blocks says so; prefer any node with a higher block. The leading group
 signs the chosen order, and every validator starts with it.
-The full procedure: docs/operate/recover.md.
+The full procedure: docs/operate/restart.md.
 )";
 
 struct RestartFlags {

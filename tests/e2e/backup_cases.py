@@ -12,6 +12,8 @@ from manual import block, blocks
 from network import Network, expect, heights_of, on_ledger, wait_for
 
 PAGE = "operate/recover.md"
+BACKUP = "operate/backup.md"
+RESTART = "operate/restart.md"
 
 
 def shell(network, commands, node, code=0):
@@ -42,7 +44,7 @@ def refuses_bad_backups(network, restore, node):
 
 def backup_restore(bin_dir):
     """A backup taken under load brings a validator back, which abstains before it votes again."""
-    backup, verify = blocks(PAGE, "Back up a node")
+    backup, verify = blocks(BACKUP, "Back up a node")
     restore = block(PAGE, "Restore a node")
     with Network(bin_dir, validators=4) as network:
         lost, *others = network.validators
@@ -105,7 +107,7 @@ def expect_voucher(network, node):
 
 def snapshot_after_epochs(bin_dir):
     """Two epochs and a vote key later, a node starts from a snapshot, votes, proves, and serves the next snapshot."""
-    backup, _ = blocks(PAGE, "Back up a node")
+    backup, _ = blocks(BACKUP, "Back up a node")
     with Network(bin_dir, validators=4, kind="demo") as network:
         late, rekeyed, third, fourth = network.validators
         network.start()
@@ -144,8 +146,8 @@ def snapshot_after_epochs(bin_dir):
 
 def all_validators_lost(bin_dir):
     """The ledger goes on from an audit node alone, here restored from a validator's backup. Snapshots cross the restart."""
-    backup, _ = blocks(PAGE, "Back up a node")
-    new_key, order, sign, start = blocks(PAGE, "Restart a halted ledger")
+    backup, _ = blocks(BACKUP, "Back up a node")
+    new_key, order, sign, start = blocks(RESTART, "Order the restart")
     with Network(bin_dir, validators=4, kind="demo") as network:
         [audit], first = network.audits, network.validators[0]
         network.start()
@@ -156,7 +158,7 @@ def all_validators_lost(bin_dir):
             shutil.rmtree(node.data)
         shell(network, block(PAGE, "Restore a node"), audit)
         for node in network.validators:
-            shell(network, new_key.replace("ORGANISATION", node.name) + block(PAGE, "All validators are lost"), node)
+            shell(network, new_key.replace("ORGANISATION", node.name) + block(RESTART, "All validators are lost"), node)
         for store in ("state", "blocks"):  # one that did not get the backup fetches the ledger
             shutil.rmtree(first.data / store)
         flag = "--vote-key OTHER=OTHER.json"

@@ -5,7 +5,7 @@ import re
 
 from manual import block
 from network import expect
-from plan_cases import MISTAKES, PAGE, terminal
+from plan_cases import MISTAKES, terminal
 from ports import free_ports
 
 # Names and commands stay in Latin letters, but none of them needs these words.
@@ -48,7 +48,7 @@ def chinese_messages(bin_dir):
         for name, text in FILES.items():
             (root / name).write_text(text)
         run(f"sanquan network create --dir net --validators 1 --kind demo --base-port {free_ports(8)[0]}")
-        example = block(PAGE, "Write the plan", "toml")
+        example = block("reference/plan.md", "Example", "toml")
         for right, wrong, _ in MISTAKES:
             (root / "plan.toml").write_text(example.replace(right, wrong, 1))
             explained("network plan --check plan.toml", "plan.toml:")

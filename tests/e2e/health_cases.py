@@ -181,7 +181,7 @@ def check_scrape(network, port):
 def monitoring(bin_dir):
     """The guide's commands work, the alerts fire when they should, and a real Prometheus fills every panel."""
     subprocess.run(["promtool", "test", "rules", SOURCE / "tests/e2e/alert_rules.yml"], check=True)
-    incidents = section("operate/monitor.md", "Incidents")
+    incidents = section("reference/incidents.md", "Incidents")
     for alert in re.findall(r"alert: (\w+)", (MONITORING / "alerts.yml").read_text()):
         expect(f"the table of incidents explains {alert}", alert in incidents)
     with Network(bin_dir, validators=4, kind="demo") as network:

@@ -12,6 +12,7 @@ from plan_cases import terminal
 from ports import free_ports
 
 PAGE = "operate/keys.md"
+NEW_NODE = "operate/add-a-node.md"
 VALIDATORS = ["sector-authority", "platform-company", "data-exchange", "informatisation-authority"]
 
 
@@ -35,7 +36,7 @@ def pins(folder):
 
 def approve(run, proposing):
     proposal = re.search(r"GP-[\w-]+", run(proposing))[0]
-    _, _, vote = blocks(PAGE, "Start a new epoch")
+    _, _, vote = blocks(NEW_NODE, "Start a new epoch")
     for member in ("leading-group-1", "leading-group-2"):
         run(vote.replace("PROPOSAL", proposal).replace("MEMBER", member))
 
@@ -45,7 +46,7 @@ def exchange_status(run):
 
 
 def start_epoch(root, run):
-    ready, propose, _ = blocks(PAGE, "Start a new epoch")
+    ready, propose, _ = blocks(NEW_NODE, "Start a new epoch")
     for name in VALIDATORS:
         run(ready.replace("NODE", name).replace("ORGANISATION", name))
     approve(run, propose)
@@ -62,7 +63,7 @@ def expect_exchange_votes(run):
 
 def member_keeps_its_key(bin_dir):
     """The authority registers and claims by the public part, and never gets the private key."""
-    create, register = blocks(PAGE, "Register a member")
+    create, register = blocks(NEW_NODE, "Register a member")
     with running_network(bin_dir) as (root, run):
         run(register.replace("--key-file key.json", "--keys-of X-WEATHER"), refused="--key-file")
         run(create, "other")
@@ -135,7 +136,7 @@ def machine_lost(bin_dir):
     with running_network(bin_dir) as (root, run):
         ports = dict(zip(("20000", "20001"), map(str, free_ports(2)), strict=True))
         restore, recover, refresh = (re.sub("2000[01]", lambda port: ports[port[0]], block).replace("new.example.org", "127.0.0.1")
-                                     for block in blocks("operate/recover.md", "Replace a lost machine"))
+                                     for block in blocks("operate/replace-a-machine.md"))
         run("sanquan node new-key --name data-exchange --as data-exchange")
         run(recover, refused="exists")
         run("sanquan network stop --dir mine --only data-exchange; rm -r mine/nodes/data-exchange\n"

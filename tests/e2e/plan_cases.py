@@ -72,7 +72,7 @@ def terminal(bin_dir):
 
 def plan_on_one_machine(bin_dir):
     """The printed plan and the example both work, and a wrong plan is refused with line and remedy."""
-    example = block(PAGE, "Write the plan", "toml")
+    example = block("reference/plan.md", "Example", "toml")
     write, rehearse = blocks(PAGE, "Write the plan")
     with terminal(bin_dir) as (root, run):
         run(write + "sanquan network create --plan plan.toml --dir printed")
@@ -135,7 +135,7 @@ def found(root, run, text):
 
 def first_day(run, plan, digest):
     """The founders test their network as the manual says, and leave no business on it."""
-    key, write, payment, stop, start, doctor = blocks(PAGE, "Test the first day")
+    key, write, payment, stop, start, doctor = blocks("operate/first-day.md", "Test the first day")
     operators = [(node["organisation"], node["name"]) for node in plan["nodes"]]
 
     def follow(step, alias, name=""):
@@ -166,7 +166,7 @@ def plan_on_several_machines(bin_dir):
         return monday + datetime.timedelta(days=offset)
 
     ports = iter(free_ports(10))
-    text = re.sub(r"[\w-]+\.example\.org", "127.0.0.1", block(PAGE, "Write the plan", "toml"))
+    text = re.sub(r"[\w-]+\.example\.org", "127.0.0.1", block("reference/plan.md", "Example", "toml"))
     text = re.sub(r"_port = \d+", lambda _: f"_port = {next(ports)}", text)
     text = re.sub("holidays = .*\nworkdays = .*", f'holidays = ["{today}..{day(-1)}"]\nworkdays = ["{day(5)}"]', text)
     with terminal(bin_dir) as (root, run):

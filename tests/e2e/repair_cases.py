@@ -11,7 +11,7 @@ from typing import Any
 
 from backup_cases import PAGE, begin_epoch, shell
 from fast_clock import HOUR, fast_clock
-from manual import block
+from manual import block, blocks
 from network import Network, Node, expect, kill, wait_for
 from prune_cases import PRUNE, add_blocks, has_pruned, history, write_plan
 from scrub_cases import DAMAGED, SECTOR, data_check, largest, restart, zero_end, zero_sector
@@ -102,7 +102,7 @@ def fills_the_gap(network: Network, archive: Node, aside: pathlib.Path) -> None:
     with subprocess.Popen([archive.program, "repair", "--config", archive.config_file], stderr=subprocess.PIPE, text=True) as killed:
         expect("it shows its progress", any("executing" in line for line in killed.stderr or ()))
         kill(killed)
-    said = shell(network, block(PAGE, "Repair an archive"), archive)
+    said = shell(network, blocks("operate/history.md", "Repair an archive")[0], archive)
     expect(f"the ledger is whole: {said}", "verifies from genesis" in said)
     expect("no source has changed", (contents(aside), contents(network.root / "backups")) == sources)
     # As if the power had failed between the two stores.

@@ -120,7 +120,7 @@ def keeps_sha256(bin_dir: str) -> None:
 def sm_founding(bin_dir: str) -> None:
     """Five organisations found a network of the SM suite, each in a folder of its own."""
     ports = iter(free_ports(10))
-    text = re.sub(r"[\w-]+\.example\.org", "127.0.0.1", block(plan_cases.PAGE, "Write the plan", "toml"))
+    text = re.sub(r"[\w-]+\.example\.org", "127.0.0.1", block("reference/plan.md", "Example", "toml"))
     text = re.sub(r"_port = \d+", lambda _: f"_port = {next(ports)}", text)
     with plan_cases.terminal(bin_dir) as (root, run):
         plan_cases.found(root, run, f'suite = "sm"\n{text}')

@@ -13,7 +13,7 @@ from pathlib import Path
 sys.path.insert(0, str(Path(__file__).resolve().parent.parent / "e2e"))
 from links import broken_links, local_links
 from manual import block
-from shell import HERE, INSTALL, PAYMENT, SOURCE, pack, run, try_tarball
+from shell import HERE, PAYMENT, SOURCE, pack, run, try_tarball
 from systems import container, debian_11, debian_12, debian_13
 
 
@@ -112,7 +112,7 @@ def reproduced(_build, work):
     checksums = []
     for checkout in (work / "one", work / "another/folder"):
         run("git", "clone", SOURCE, checkout)
-        run("bash", "-ec", block(INSTALL, "Build the packages"), cwd=checkout)
+        run("bash", "-ec", block("reference/packages.md", "Build the packages"), cwd=checkout)
         checksums.append(sorted(path.read_text() for path in checkout.glob("build/package/packages/*.sha256")))
     assert checksums[0] and checksums[0] == checksums[1], checksums
 

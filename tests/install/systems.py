@@ -56,7 +56,7 @@ def administer(root, is_native):
         for name in $(ls mine/nodes); do {hand_over} done
         {reload}
         until sanquan --profile mine status; do sleep 1; done
-        cd /second; {"".join(blocks(INSTALL, "Upgrade a node"))}
+        cd /second; {"".join(blocks("operate/upgrade.md"))}
         grep reloaded /var/log/NAME.log
         test "$(dpkg-query -W -f '${{Version}}' sanquan-node)" != 0.1
         apt-get autoremove -y

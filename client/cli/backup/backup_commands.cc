@@ -138,8 +138,8 @@ boost::json::object describe_loss(const Context& context, const backup::Loss& lo
             loss.failure->code == Code::kHistoryChanged
                 ? context.say(
                       "  The ledger has lost that block. See \"All validators are lost\" in "
-                      "docs/operate/recover.md.\n",
-                      "  账本已丢失该区块。请参阅 docs/operate/recover.md 的“All validators are "
+                      "docs/operate/restart.md.\n",
+                      "  账本已丢失该区块。请参阅 docs/operate/restart.md 的“All validators are "
                       "lost”一节。\n")
                 : context.say(
                       "  It was not compared with the ledger ({0}). Once a node answers, repeat "

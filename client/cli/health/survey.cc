@@ -107,9 +107,9 @@ void add_table_alarm(const NodeState& state, Symptoms& symptoms) {
           bilingual("found a signature table wrong, and checks with the library alone: {0}",
                     "发现验签预计算表有误，现仅用密码库验签：{0}", state.table_alarm),
           {"set signatures.tables = false on every validator, run sanquan-node verify-data on a "
-           "backup, and report it (docs/operate/monitor.md)",
+           "backup, and report it (docs/reference/incidents.md)",
            "请在所有验证节点上设置 signatures.tables = false，对备份运行 sanquan-node "
-           "verify-data，并报告此问题（见 docs/operate/monitor.md）"}}});
+           "verify-data，并报告此问题（见 docs/reference/incidents.md）"}}});
 }
 
 void add_own_report(const NodeState& state, const std::vector<NodeState>& states,

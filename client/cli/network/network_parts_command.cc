@@ -327,9 +327,9 @@ std::string keys_footer(const Context& context) {
                "    --node newcomer --host new.example.org --peer-port 20000 --client-port 20001") +
            context.say(
                "To found a network: docs/operate/create-a-network.md, \"On several machines\".\n"
-               "To join a running one: docs/operate/keys.md, \"Add a node\".\n",
+               "To join a running one: docs/operate/add-a-node.md.\n",
                "创建网络：见 docs/operate/create-a-network.md 的“On several machines”一节。\n"
-               "加入运行中的网络：见 docs/operate/keys.md 的“Add a node”一节。\n");
+               "加入运行中的网络：见 docs/operate/add-a-node.md。\n");
 }
 
 void add_keys(Subcommand& network, Context& context) {

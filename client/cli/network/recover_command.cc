@@ -1,6 +1,6 @@
 // `sanquan node recover`: sets a node up again after its machine was lost together with its keys.
 //
-// The organisation's signing key replaces the node's keys and address in one transaction (docs/operate/recover.md).
+// The organisation's signing key replaces the node's keys and address in one transaction (docs/operate/replace-a-machine.md).
 
 #include <fmt/core.h>
 
@@ -150,8 +150,8 @@ void add_recover_command(Subcommand& group, Context& context) {
         "机器连同节点密钥丢失后，重建本方节点",
         "sanquan node recover --name data-exchange --from shared --host new.example.org \\\n"
         "    --peer-port 20000 --client-port 20001 --as data-exchange");
-    command->add_note("All steps: docs/operate/recover.md, \"Replace a lost machine\".\n",
-                      "完整步骤见 docs/operate/recover.md 的“Replace a lost machine”一节。\n");
+    command->add_note("All steps: docs/operate/replace-a-machine.md.\n",
+                      "完整步骤见 docs/operate/replace-a-machine.md。\n");
     command->add_options({
         {"--name", &flags->node.name, "Name of the node", "节点名称", mandatory()},
         {"--from", &flags->from, "The network's shared folder", "网络的共享目录", mandatory()},

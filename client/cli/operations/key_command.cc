@@ -139,8 +139,9 @@ void add_device_key_commands(Subcommand& key, Context& context) {
                         "'pkcs11:token=bank;object=signing?pin-source=/etc/sanquan/pin'");
     attach->add_note(
         "To generate a key in a device: sanquan key new --device. Addresses: "
-        "docs/operate/devices.md.\n",
-        "在设备中生成密钥：sanquan key new --device。地址的写法见 docs/operate/devices.md。\n");
+        "docs/reference/key-devices.md.\n",
+        "在设备中生成密钥：sanquan key new --device。地址的写法见 "
+        "docs/reference/key-devices.md。\n");
     attach->add_options(
         {{"organisation", &flags->subject, "Id or alias", "机构编号或别名", mandatory()}});
     attach
