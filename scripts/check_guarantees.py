@@ -13,7 +13,7 @@ from typing import NamedTuple
 
 from gate_lib import finish, line_of, parse_root, read
 
-PAGES = ("start/guarantees.md", "reference/safeguards.md")
+PAGES = ("reference/guarantees.md", "reference/safeguards.md")
 PLAYS = "tests/e2e/guarantees"
 NO_PROMISES = ("Guarantees", "Safeguards")
 LIMITS = ("*Limits:*", "*局限：*")

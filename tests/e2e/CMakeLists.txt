@@ -52,11 +52,11 @@ sanquan_cases(thorough 2
   sealed_kills serve_call_package serve_calls serve_licences serve_limits serve_without_ledger snapshot_after_epochs split_in_half
   guide_leaves_nothing plan_with_services split_off_one torn_and_flipped two_archives vote_key_behind_program zeroed_sectors)
 
-# Every guide with commands is a test. The pages left out need root, a browser or the stories of guarantee.py.
+# Every guide with commands is a test. Installing has its own tests.
 set(docs ${PROJECT_SOURCE_DIR}/docs)
 file(GLOB pages CONFIGURE_DEPENDS RELATIVE ${docs} ${docs}/start/*.md ${docs}/trade/*.md ${docs}/supervise/*.md ${docs}/integrate/*.md)
-list(REMOVE_ITEM pages start/install.md start/guarantees.md trade/console.md)
-foreach(page ${pages} reference/practice.md)
+list(REMOVE_ITEM pages start/install.md trade/console.md)
+foreach(page ${pages} operate/host.md operate/sm-suite.md reference/buying.md reference/practice.md)
   set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${docs}/${page})
   file(STRINGS ${docs}/${page} commands REGEX "^ *```sh$" ENCODING UTF-8)
   if(commands)
@@ -64,7 +64,7 @@ foreach(page ${pages} reference/practice.md)
     string(MAKE_C_IDENTIFIER ${test} test)
     add_test(NAME ${test} COMMAND python3 ${CMAKE_CURRENT_SOURCE_DIR}/guide.py ${CMAKE_RUNTIME_OUTPUT_DIRECTORY} ${page})
     set_tests_properties(${test} PROPERTIES LABELS e2e TIMEOUT 300 ENVIRONMENT "${SANQUAN_PYTHON_CACHE}")
-    if(NOT test MATCHES "^guide_(start_.*|trade_buy|trade_sell|supervise_reports|reference_practice)$")
+    if(NOT test MATCHES "^guide_(start_.*|trade_(buy|sell|subscribe|deliver|sealed_delivery|sell_an_api|inspect|catalogue)|supervise_(reports|bank|policy)|integrate_http)$")
       sanquan_thorough(${test})
     endif()
   endif()

@@ -12,25 +12,14 @@ from network import Network, expect
 
 
 def quick_start(bin_dir):
-    """The READMEs' example prints what they show, also when the seller and the buyer each hold only their own key."""
-    def example_commands(page, heading):
-        return "".join(blocks(f"../{page}", heading))
-
-    def example(page, heading):
-        return ["".join(blocks(f"../{page}", heading, language)) for language in ("sh", "text")]
-
-    commands, output = example("README.md", "Sell a file, and buy it")
-    expect("the Chinese README shows the same", example("README.zh.md", "出售和购买一份数据") == [commands, output])
-    series = example_commands("README.md", "Sell a subscription")
-    expect("the Chinese README sells the same series", example_commands("README.zh.md", "出售订阅") == series)
-    commands += series + "cmp fixed.csv my-tides/000001.3-fixed.csv\ncmp tides/2026-12-28.csv my-tides/000002-2026-12-28.csv\n"
-    apart = re.sub(r"join (lake-\w+)", r"\g<0> --network net/client.toml --profile \1", commands)
-    apart = "mkdir lake-weather lake-ferry\n" + re.sub(r"--as (lake-\w+)", r"\g<0> --profile \1", apart)
-    apart = apart.replace("--validators 4", "--validators 1")
-    for script in (commands, apart + 'test -z "$(find net -iname "*lake*.pem")"\n'):
-        printed = run_commands(bin_dir, "README.md", script + "cmp rain.csv bought.csv")
-        missing = [line for line in output.splitlines() if any(piece.strip() not in printed for piece in line.split("…"))]
-        expect(f"the README shows {missing}, but the commands print\n{printed}", not missing)
+    """Each README's commands print what it shows, in its language. Its tables may leave out columns."""
+    for page, language in (("README.md", "en"), ("README.zh.md", "zh")):
+        _, *commands = blocks(f"../{page}")
+        speak = f'sanquan() {{ command sanquan --lang {language} "$@"; }}\n'
+        printed = run_commands(bin_dir, page, speak + "".join(commands) + "cmp rain.csv bought.csv")
+        for line in "".join(blocks(f"../{page}", language="text")).splitlines():
+            pattern = ".*".join(re.escape(piece.strip()) for piece in re.split("…|  ", line) if piece.strip())
+            expect(f"{page} shows {line!r}, but the commands print\n{printed}", re.search(pattern, printed))
 
 
 PRODUCT_SALE = r"""

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Checks the promises of docs/start/guarantees.md on a new local network.
+"""Checks the promises of docs/reference/guarantees.md on a new local network.
 
 Usage: tests/e2e/guarantee.py BIN_DIR [NAME…]
 NAME is a guarantee or a module of tests/e2e/guarantees. With names, every command and its answer is printed.

@@ -1,4 +1,4 @@
-// The checker asks after each block whether docs/start/guarantees.md still holds for every honest player.
+// The checker asks after each block whether docs/reference/guarantees.md still holds for every honest player.
 //
 // It asks only what that player has lost, and shares no code with the rules. It never assumes that an honest player has
 // acted: where a remedy exists, it tries the remedy. A shortened line of play is therefore judged as fairly as the whole.

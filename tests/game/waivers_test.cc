@@ -36,7 +36,7 @@ std::string read_upgrades() {
 
 TEST_CASE("Every waiver is a sentence in the manual", "[game]") {
     const std::string limits =
-        read_limits("start/guarantees.md") + read_limits("reference/safeguards.md");
+        read_limits("reference/guarantees.md") + read_limits("reference/safeguards.md");
     const std::string upgrades = read_upgrades();
     for (const auto& [name, ground, sentence] : kWaivers) {
         INFO(name << ": " << sentence);

@@ -1,1 +1,1 @@
-"""The promises of docs/start/guarantees.md, played on a running network. Each module lists its functions in GUARANTEES."""
+"""The promises of docs/reference/guarantees.md, played on a running network. Each module lists its functions in GUARANTEES."""

@@ -1,4 +1,4 @@
-// The rules keep what docs/start/guarantees.md says: each table in guarantees/ plays the harms under every rules version.
+// The rules keep what docs/reference/guarantees.md says: each table in guarantees/ plays the harms under every rules version.
 // To run one table: ledger_test -# '[#guarantees_test]' -c orders
 // With SANQUAN_TABLE_RULES=5 in the environment, its stories start under that version alone.
 #include <filesystem>
