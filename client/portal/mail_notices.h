@@ -1,4 +1,4 @@
-// The portal's notices by e-mail, and their routes below /portal/notices. docs/trade/notices.md describes them.
+// The portal's notices by e-mail, and their routes below /portal/notices. docs/reference/notices.md describes them.
 #pragma once
 
 #include <memory>

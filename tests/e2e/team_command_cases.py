@@ -1,11 +1,22 @@
 """Goal: profiles that hold only an employee's key sell and buy within their powers.
 
-Method: the team guide runs as it is written, and a script goes on where it leaves out the trade.
+Method: scripts use the command line, starting from one company with one employee who may buy.
 """
 
 from guide import run_commands
-from manual import blocks
 from ports import free_ports
+
+COMPANY = r"""
+sanquan network create --validators 1 --kind demo --dir net
+sanquan network start --dir net
+export SANQUAN_PROFILE=$PWD/net
+sanquan join lake-ferry
+for office in informatisation-authority data-exchange; do sanquan approve lake-ferry.application.json --as $office; done
+mkdir buyer
+sanquan team join lake-ferry --network net/client.toml -o buyer.json --profile buyer
+sanquan team add buyer.json --label 'Purchasing 1' --may spend --daily 500.00:CNY --as lake-ferry
+sanquan team change 'Purchasing 1' --daily 800.00:CNY --as lake-ferry
+"""
 
 TRADE = r"""
 refused() { local code=$1; shift; if "$@" > said 2>&1; then false; else grep "$code" said || { cat said; false; }; fi; }
@@ -85,12 +96,12 @@ grep -a 'Lake Holdings' payouts.csv
 
 def employees_trade(bin_dir):
     """Employees trade on the command line, each with a key of their own."""
-    run_commands(bin_dir, "employees", "".join(blocks("trade/team.md")[:2]) + f"port={free_ports(1)[0]}" + TRADE)
+    run_commands(bin_dir, "employees", COMPANY + f"port={free_ports(1)[0]}" + TRADE)
 
 
 def renamed_and_recovered(bin_dir):
     """A company changes its name, objects to a recovery, is overruled, and is paid once it keeps its account."""
-    run_commands(bin_dir, "recovered", "".join(blocks("trade/team.md")[:2]) + RECOVERY)
+    run_commands(bin_dir, "recovered", COMPANY + RECOVERY)
 
 
 CASES = [employees_trade, renamed_and_recovered]

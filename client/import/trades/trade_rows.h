@@ -15,7 +15,7 @@
 
 namespace sanquan::imports {
 
-// docs/trade/buy.md explains each.
+// docs/reference/trade-import.md explains each.
 enum class TradeStatus : std::uint8_t {
     kDone,
     kAlreadyDone,

@@ -13,7 +13,7 @@
 namespace sanquan::imports {
 
 struct TradeWarning {
-    std::string kind;  // for programs; docs/trade/buy.md lists them
+    std::string kind;  // for programs; docs/reference/trade-import.md lists them
     std::string message;
     std::vector<std::size_t> rows;
 };
