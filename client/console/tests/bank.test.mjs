@@ -1,11 +1,12 @@
-// Goal: money goes in and out through a custody account by clicking alone, and a portal learns no account number.
+// Goal: money goes in and out through a custody account by clicking alone, and nothing is sent outside the portal.
 // Method: the bank works behind its own `sanquan console`, and everybody else at a portal.
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { after, before, test } from 'node:test';
 import { closeTheMonth } from './books.mjs';
 import { fileOf, openDesk } from './clerk.mjs';
-import { files, startStage } from './stage.mjs';
+import { proofread } from './proofreader.mjs';
+import { startStage } from './stage.mjs';
 
 const [BANK, EXCHANGE, AUTHORITY] = ['X-SETTLEMENT-BANK', 'X-DATA-EXCHANGE', 'X-INFORMATISATION-AUTHORITY'];
 const [OWN_ACCOUNT, STRANGERS_ACCOUNT] = ['6217003860001234', '6228480866005678'];
@@ -24,7 +25,7 @@ const drop = (label, file) => bank.page.getByLabel(label).setInputFiles(file);
 const dropStatement = (lines = rows) => drop('Statement file', fileOf('statement.csv', lines.join('\n')));
 
 async function hasBalance(sum) {
-  await member.click('Refresh');
+  await member.visit('finance');
   await member.page.locator('[data-test=balance]').getByText(sum).waitFor();
 }
 
@@ -42,11 +43,17 @@ async function become(who, address) {
 before(async () => {
   stage = await startStage({ portal: true });
   id = await stage.play('member', ['tea']);
-  const { url } = await stage.launch('console', '--port', '0', '--files', files);
+  const url = await stage.portal.ownConsole();
   bank = await openDesk(stage, BANK, { address: `${url}#/bank` });
   office = await openDesk(stage, BANK, { address: '#/bank' });
-  member = await openDesk(stage, id, { address: '#/money' });
-  member.page.on('request', (sent) => sent.postData()?.includes(OWN_ACCOUNT) && stage.faults.push('sent the account'));
+  member = await openDesk(stage, id, { address: '#/finance' });
+  member.page.on(
+    'request',
+    (sent) =>
+      sent.url().includes('/v1/') &&
+      sent.postData()?.includes(OWN_ACCOUNT) &&
+      stage.faults.push('told a node the account'),
+  );
 });
 after(() => stage.close());
 
@@ -90,17 +97,31 @@ async function books() {
 }
 
 async function paysOut() {
-  const details = { 'Account number': OWN_ACCOUNT, 'Account at': '普洱支行' };
-  const accountFile = await signAndSave(member, () => member.act('Register an account', details));
-  await member.act('Withdraw', { Amount: '5' });
-  await member.act('Cancel the payout');
-  await member.act('Withdraw', { Amount: '250' });
-  await bank.follow('Payouts');
-  await drop('Account files', [
-    fileOf('altered.json', accountFile.replace(OWN_ACCOUNT, STRANGERS_ACCOUNT)),
-    fileOf('a.json', accountFile),
-  ]);
+  const saves = () => stage.faults.push('the member was given a file to hand over');
+  member.page.on('download', saves);
+  await member.click('中文');
+  await member.act('登记账户', { 账号: OWN_ACCOUNT, 开户银行: '普洱支行' });
+  await member.sees('已送达，待银行收取');
+  await member.act('出金', { 金额: '5' });
+  await member.act('撤销出金');
+  await member.act('出金', { 金额: '250' });
+  await member.click('English');
+  member.page.off('download', saves);
+
+  await bank.visit('inbox');
+  await bank.sees('New payout account');
+  await bank.follow('Deal with it');
   await bank.sees(OWN_ACCOUNT);
+  await member.visit('finance');
+  await member.sees('The bank has it');
+  const findings = await proofread(stage, member.page, 'payout-account');
+  // The name of this company is its id.
+  assert.deepEqual(
+    findings.filter((one) => !one.endsWith(id)),
+    [],
+  );
+  const accountFile = await signAndSave(member, () => member.click('Save'));
+  await drop('Account files', fileOf('altered.json', accountFile.replace(OWN_ACCOUNT, STRANGERS_ACCOUNT)));
   await bank.main.getByRole('alert').getByText('altered.json').waitFor();
   const batch = await signAndSave(bank, () => bank.act('Make the payout file'));
   assert.match(batch, new RegExp(`${STRANGERS_ACCOUNT}.*45\\.00`));
@@ -129,7 +150,7 @@ async function corrects() {
   });
   await bank.sees('Correction of a credit');
   await stage.shot(bank.page, 'bank-corrections');
-  await become(EXCHANGE, 'desk');
+  await become(EXCHANGE, 'inbox');
   await office.click('Read the draft');
   assert.match(await stage.sign(office.page), new RegExp(`mistaken credit of ¥20.00 from the account of ${id}`));
   await hasBalance('¥600.00');
@@ -171,8 +192,28 @@ async function amends() {
   await office.sees('never charged');
 }
 
-test('the bank’s day, from a statement to the regulator’s alert', async () => {
-  for (const step of [opens, books, paysOut, corrects, reconciles, amends]) await step();
+/** Its account was registered on a command line, so the portal never saw the file. */
+async function learnsWhatTheBankLacks() {
+  const [late, file] = [await stage.play('member', ['late']), `${stage.profile}/late.json`];
+  const cli = (...words) => stage.play('cli', ['bank', ...words, '--as', late]);
+  await cli('account', '--number', '6222000011112222', '--branch', 'Harbour', '-o', file);
+  await bank.follow('Waiting lines');
+  await bank.act('Assign', { Member: { party: late } });
+  await cli('withdraw', '1.00:CNY');
+  await become(late, 'inbox');
+  await office.sees('Account missing');
+  await office.follow('Deal with it');
+  const slot = office.main.getByLabel('Send the account file');
+  await slot.setInputFiles(fileOf('other.json', '{}'));
+  await office.sees('This is not the file');
+  await office.sees('has not taken your account');
+  await slot.setInputFiles(file);
+  await office.sees('Arrived, waits for the bank');
+  await office.main.getByText('has not taken your account').waitFor({ state: 'detached' });
+}
+
+test('the bank’s day, from a statement and a first payout to the regulator’s alert', async () => {
+  for (const step of [opens, books, paysOut, corrects, reconciles, amends, learnsWhatTheBankLacks]) await step();
   await Promise.all([bank, member, office].map(({ page }) => page.close()));
 });
 

@@ -1,18 +1,57 @@
-// Goal: each role finds its own work on its desk, loses none of it, and finishes it there.
-// Method: each clicks through My desk against a real network. The buyer reads Chinese on a phone.
+// Goal: each role finds its own work in its inbox, loses none of it, and finishes it there.
+// Method: each clicks through it at a portal. The buyer reads Chinese on a phone.
 import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
 import { after, before, test } from 'node:test';
 import { fileOf, openDesk } from './clerk.mjs';
+import { proofread } from './proofreader.mjs';
 import { startStage } from './stage.mjs';
 
 const Evidence = fileOf('findings.csv', 'nothing found');
 let stage;
-before(async () => (stage = await startStage()));
+before(async () => (stage = await startStage({ portal: true })));
 after(() => stage.close());
 
-const tabsOf = (clerk) => clerk.main.locator('.desk-tabs a').allInnerTexts();
 const chip = (clerk, name) => clerk.main.getByRole('button', { name, exact: true });
+
+test('an application rings the bell of each office until that office has decided it', async () => {
+  const applicant = await openDesk(stage, undefined, { address: '#/join' });
+  const Passphrase = 'a long passphrase';
+  await applicant.fill({
+    'Chinese name': '湖区轮渡',
+    'Contact person': '王小梅',
+    Telephone: '5550123',
+    Passphrase,
+    Repeat: Passphrase,
+  });
+  await applicant.main.getByLabel('Business licence').setInputFiles(fileOf('licence.pdf', '%PDF-1.4'));
+  await applicant.sees('licence.pdf');
+  await applicant.visit('join');
+  await applicant.sees('licence.pdf');
+  assert.equal(await applicant.form.getByLabel('Repeat').inputValue(), '', 'only the passphrase is forgotten');
+  await applicant.fill({ Passphrase, Repeat: Passphrase });
+  await applicant.click('Make my key and apply');
+  await applicant.sees('Your application has reached');
+
+  async function decides(as, button, outcome) {
+    const office = await openDesk(stage, as);
+    await office.page.getByRole('button', { name: 'Your tasks: 1' }).waitFor();
+    await chip(office, 'Wants to join 1').waitFor();
+    assert.doesNotMatch(await office.main.innerText(), /Nothing is waiting/);
+    if (button === 'Register') assert.deepEqual(await proofread(stage, office.page, 'inbox-application'), []);
+    await office.follow('湖区轮渡');
+    await office.sees('王小梅');
+    await office.act(button);
+    await outcome(office);
+    await office.visit('join');
+    await office.sees('Nothing is waiting for you');
+    await office.page.getByRole('button', { name: 'Your tasks: 0' }).waitFor();
+    await office.page.close();
+  }
+  await decides('X-INFORMATISATION-AUTHORITY', 'Register', () => applicant.sees('You need do nothing'));
+  await decides('X-DATA-EXCHANGE', 'Admit', (office) => office.sees('its papers are erased'));
+  await applicant.page.close();
+});
 
 test('a trade goes from the order to the voucher and the statement', async () => {
   const [ownerId, sellerId, buyerId] = [
@@ -27,32 +66,20 @@ test('a trade goes from the order to the voucher and the statement', async () =>
 
   const buyer = await openDesk(stage, buyerId, { language: 'zh', phone: true });
   await buyer.sees('暂无待办事项');
-  await stage.play('order', [buyerId, listing], { client_reference: 'contract-7' });
-  await buyer.click('刷新');
-  await buyer.sees('¥150.00');
+  const order = await stage.play('order', [buyerId, listing], { client_reference: 'contract-7' });
 
   const seller = await openDesk(stage, sellerId);
   await seller.sees('the buyer can cancel it');
-  assert.deepEqual(await tabsOf(seller), [
-    'Waiting',
-    'Orders',
-    'Holdings',
-    'Offers',
-    'My data',
-    'Licences',
-    'Statement',
-  ]);
-  await stage.shot(seller.page, 'desk-waiting');
+  await stage.shot(seller.page, 'inbox-waiting');
   await seller.act('Deliver', { 'The file': file });
 
   await buyer.click('刷新');
   await buyer.sees('逾期视为验收');
-  await buyer.click('验收');
+  await buyer.click('验收并付款');
   await buyer.fill({ 收到的文件: fileOf('other.csv', 'Monday,13 mm') });
   await buyer.sees('与卖方登记交付的不一致');
-  await stage.shot(buyer.page, 'desk-accept');
+  await stage.shot(buyer.page, 'inbox-accept');
   await buyer.submit({ 收到的文件: file });
-  await buyer.act('结算');
   for (const [party, fen] of [
     [buyerId, 15_000],
     [sellerId, 5000],
@@ -60,14 +87,14 @@ test('a trade goes from the order to the voucher and the statement', async () =>
   ])
     assert.equal(await stage.play('balance', [party]), fen);
 
-  await buyer.desk('订单');
+  await buyer.visit(`order/${order}`);
   const verified = await stage.play('cli', ['--json', 'verify', await stage.save(buyer.page, '下载凭证')]);
   const { trade } = JSON.parse(verified.stdout);
   assert.deepEqual([trade.kind, trade.buyer.id], ['licence', buyerId]);
-  await stage.shot(buyer.page, 'desk-orders');
-  await buyer.desk('授权');
+  await stage.shot(buyer.page, 'inbox-orders');
+  await buyer.visit('purchases/licences');
   await buyer.main.getByRole('region', { name: '我持有的' }).getByText('有效', { exact: true }).waitFor();
-  await buyer.desk('对账单');
+  await buyer.visit('finance/statement');
   assert.match(
     await buyer.main.getByRole('row', { name: '期末余额' }).innerText(),
     /\+¥250\.00\s+−¥100\.00\s+¥150\.00/,
@@ -77,7 +104,7 @@ test('a trade goes from the order to the voucher and the statement', async () =>
     await buyer.page.evaluate(() => document.documentElement.scrollWidth <= innerWidth),
     'the page fits the phone',
   );
-  await stage.shot(buyer.page, 'desk-statement');
+  await stage.shot(buyer.page, 'inbox-statement');
 });
 
 test('an authority searches and decides in bulk, and the owner gets its turn', async () => {
@@ -101,8 +128,7 @@ test('an authority searches and decides in bulk, and the owner gets its turn', a
   const authority = await openDesk(stage, 'X-SECTOR-AUTHORITY');
   const rows = authority.main.locator('[data-test=task]');
   await chip(authority, 'All 54').waitFor();
-  assert.deepEqual([await tabsOf(authority), await rows.count()], [['Waiting'], 50]);
-  assert.doesNotMatch(await authority.main.innerText(), /Available/);
+  assert.equal(await rows.count(), 50);
   await authority.click('Next');
   await rows.nth(4).waitFor({ state: 'detached' });
 
@@ -112,7 +138,7 @@ test('an authority searches and decides in bulk, and the owner gets its turn', a
     await authority.click('Find');
     await chip(authority, `All ${number}`).waitFor();
     await authority.main.getByLabel('Select this page').check();
-    await stage.shot(authority.page, 'desk-authority');
+    await stage.shot(authority.page, 'inbox-authority');
     await authority.act(button, answers);
     await authority.sees('No task matches.');
   };
@@ -127,11 +153,11 @@ test('an authority searches and decides in bulk, and the owner gets its turn', a
 
   const owner = await openDesk(stage, ownerId);
   await chip(owner, 'Steps to a listing 27').waitFor();
-  await owner.main.locator(`a[href="#/sell/${late}"]`).waitFor();
-  await stage.shot(owner.page, 'desk-owner');
+  await owner.main.locator(`a[href="#/product/${late}?tab=sale"]`).waitFor();
+  await stage.shot(owner.page, 'inbox-owner');
   await stage.play('franchise', ['S01', 'X-PLATFORM-COMPANY']);
-  await owner.desk('My data');
-  await owner.click('Appoint an operator');
+  await owner.visit(`product/${late}?tab=rights`);
+  await owner.click('Choose who sells');
   const holders = owner.form.getByLabel('Holder').locator('option:enabled');
   await holders.waitFor({ state: 'attached' });
   assert.deepEqual(await holders.evaluateAll((all) => all.map(({ value }) => value)), ['X-PLATFORM-COMPANY']);

@@ -1,24 +1,26 @@
-// Goal: the desk also covers trades that do not run smoothly: haggling, a refund, a panel, an appeal and a revoked right.
-// Method: each party clicks against a real network, and the ledger's balances and records are checked.
+// Goal: the console also covers trades that do not run smoothly: haggling, a refund, a panel, an appeal and a revoked right.
+// Method: each party clicks at a portal, and the ledger's balances and records are checked.
 import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
 import { after, before, test } from 'node:test';
 import { fileOf, openDesk } from './clerk.mjs';
+import { proofread } from './proofreader.mjs';
 import { startStage } from './stage.mjs';
 
 const SELLER = 'X-PLATFORM-COMPANY';
 const evidence = 'ab'.repeat(32);
-let stage, ownerId, buyerId, listing, buyer, seller, exchange;
+let stage, ownerId, buyerId, listing, buyer, seller, exchange, negotiated;
 
 const visit = (clerk, hash) => clerk.page.evaluate((address) => (location.hash = address), hash);
 const seating = (members) => Object.fromEntries(members.map((party, index) => [`Member ${index + 1}`, { party }]));
 
-async function turn(clerk, tab, button, answers) {
-  await clerk.desk(tab);
+async function turn(clerk, address, button, answers) {
+  await clerk.visit(address);
   await clerk.act(button, answers);
 }
 
 before(async () => {
-  stage = await startStage();
+  stage = await startStage({ portal: true });
   ownerId = await stage.play('member', ['owner']);
   buyerId = await stage.play('member', ['buyer', 10_000]);
   const asset = await stage.play('asset', [ownerId]);
@@ -34,26 +36,67 @@ before(async () => {
 });
 after(() => stage.close());
 
-test('a negotiated order ends in a refund by the exchange', async () => {
+test('buyer and seller agree on a price', async () => {
   await visit(buyer, `#/product/${listing}`);
   await buyer.act('Propose a price', { Price: '80' });
-  await turn(seller, 'Offers', 'Counter', { Price: '90.50' });
+  await seller.visit('inbox');
+  await seller.follow('Answer');
+  await seller.act('Counter', { Price: '90.50' });
   await stage.shot(seller.page, 'desk-offers');
-  await turn(buyer, 'Offers', 'Agree');
-  await turn(seller, 'Offers', 'Agree');
-  await turn(buyer, 'Offers', 'Confirm');
-  await turn(seller, 'Offers', 'Conclude');
-  await turn(buyer, 'Offers', 'Order at this price', {});
+  await turn(buyer, 'purchases/offers', 'Agree');
+  await turn(seller, 'products/offers', 'Agree');
+  await turn(buyer, 'purchases/offers', 'Confirm');
+  await turn(seller, 'products/offers', 'Conclude');
+  await turn(buyer, 'purchases/offers', 'Order at this price', {});
   assert.equal(await stage.play('balance', [buyerId]), 950);
   const own = await stage.play('get', [`/v1/market/listings/${listing}/purchase`, buyerId]);
   assert(own.order && !own.already_bought, '`sanquan buy` would continue this order');
+  negotiated = own.order;
+});
 
-  const empty = fileOf('empty.csv', '');
-  await turn(seller, 'Orders', 'Deliver', { 'The file': empty });
-  await turn(buyer, 'Orders', 'Complain', { Reason: 'The file is empty.', Evidence: empty });
-  await exchange.desk('Waiting');
-  await exchange.sees('The file is empty.');
-  await exchange.act('Refund the buyer', { Reason: 'It is empty.' });
+test('a buyer complains with a screenshot that the office opens', async () => {
+  const data = fileOf('雨量.csv', '月份,雨量\n二月,12\n四月,30\n');
+  const clip = { x: 0, y: 0, width: 640, height: 200 };
+  const screenshot = { name: '缺少三月.png', mimeType: 'image/png', buffer: await buyer.page.screenshot({ clip }) };
+  const paper = (clerk, { name }) => clerk.main.locator('[data-test=paper]', { hasText: name });
+  await turn(seller, 'inbox', 'Deliver', { 'The file': data });
+  for (const clerk of [buyer, exchange]) await clerk.click('中文');
+
+  await buyer.visit('inbox');
+  await buyer.click('投诉');
+  await buyer.sees('买卖双方可以查看');
+  await stage.shot(buyer.page, 'complaint');
+  // An upload that fails must cost neither the complaint nor the other file.
+  await buyer.page.route(/note=disputed/, (route) => route.abort());
+  await buyer.submit({ 理由: '缺少三月的数据。', 证明材料: screenshot, 有争议的数据文件: data });
+  await buyer.sees('文件未送达');
+  await paper(buyer, screenshot).getByText('尚无人查看').waitFor();
+  await buyer.main.getByLabel('添加材料或数据文件').setInputFiles(data);
+  await paper(buyer, data).getByText('已送达').waitFor();
+
+  await exchange.visit('inbox');
+  await exchange.sees(screenshot.name);
+  await stage.shot(exchange.page, 'inbox-complaint');
+  await exchange.follow('查看争议');
+  await exchange.click('查看');
+  await paper(exchange, screenshot).locator(`canvas[width="${clip.width}"]`).waitFor();
+  await exchange.sees('与卖方登记交付的一致');
+  const [saved] = await Promise.all([
+    exchange.page.waitForEvent('download'),
+    paper(exchange, data).getByRole('button', { name: '保存' }).click(),
+  ]);
+  assert.deepEqual(readFileSync(await saved.path()), data.buffer);
+  await buyer.visit(`dispute/${negotiated}`);
+  await paper(buyer, screenshot).getByText('已查看').waitFor();
+
+  for (const clerk of [buyer, exchange]) await clerk.click('English');
+  const findings = await proofread(stage, exchange.page, 'dispute-papers');
+  // The name of this company is its id.
+  assert.deepEqual(
+    findings.filter((one) => !one.endsWith(buyerId)),
+    [],
+  );
+  await exchange.act('Refund the buyer', { Reason: 'March is missing.' });
   assert.equal(await stage.play('balance', [buyerId]), 10_000);
 });
 
@@ -68,17 +111,23 @@ test('a panel reads the case and rules in yuan, and the leading group hears the 
     });
   await stage.play('do', [SELLER, 'deliver'], { order, delivered: evidence });
   await stage.play('do', [buyerId, 'complain'], { order, reason: 'March is missing.', evidence });
-  await seller.desk('Waiting');
+  await seller.visit('inbox');
   await seller.sees('The buyer has complained.');
   await stage.shot(seller.page, 'desk-complained');
   await seller.follow('Open the case');
-  await seller.act('Answer the complaint', { Reason: 'The sensors were off.' });
+  await seller.click('Answer the complaint');
+  await seller.fill({ Evidence: fileOf('salaries.csv', 'chosen by mistake') });
+  await seller.click('Remove');
+  await seller.submit({ Reason: 'We will look into it.' });
+  await seller.act('Add evidence', { Reason: 'The sensors were off.', Evidence: fileOf('repairs.csv', 'March,off') });
+  await seller.sees('Nobody has opened it yet');
+  assert.doesNotMatch(await seller.main.innerText(), /salaries/);
 
   const first = [await stage.play('member', ['expert']), 'X-SECRECY-AUTHORITY', 'X-SETTLEMENT-BANK'];
   const leader = 'X-LEADING-GROUP-1';
   for (const outsider of [first[0], leader])
     await assert.rejects(stage.play('get', [`/v1/market/orders/${order}`, outsider]), /FORBIDDEN/);
-  await exchange.desk('Waiting');
+  await exchange.visit('inbox');
   await exchange.follow('Open the case');
   await exchange.act('Convene a panel', seating(first));
 
@@ -86,6 +135,7 @@ test('a panel reads the case and rules in yuan, and the leading group hears the 
   await expert.follow('查看争议');
   await expert.sees('The sensors were off.');
   await expert.sees('March is missing.');
+  assert.equal(readFileSync(await stage.save(expert.page, '保存'), 'utf8'), 'March,off');
   await expert.click('发表评审意见');
   await expert.fill({ 退款金额: '25.50' });
   assert.equal(await expert.form.getByLabel('退款比例').inputValue(), '25.5');
@@ -106,7 +156,7 @@ test('a panel reads the case and rules in yuan, and the leading group hears the 
   await group.act('Convene a panel', seating(second));
   for (const member of second.slice(1)) await opine(member, '4000');
 
-  await seller.desk('Waiting');
+  await seller.visit('inbox');
   await seller.sees('The buyer gets ¥40.00 back (40%).');
   await buyer.act('Carry out the ruling');
   await buyer.sees('Where the money went');
@@ -117,10 +167,10 @@ test('a panel reads the case and rules in yuan, and the leading group hears the 
 });
 
 test('the seller pauses, and the owner withdraws', async () => {
-  await turn(seller, 'Offers', 'Pause');
+  await turn(seller, 'products/offers', 'Pause');
   await seller.act('Resume');
   const owner = await openDesk(stage, ownerId);
-  await turn(owner, 'Licences', 'Revoke', { Reason: 'The operator sends empty files.' });
+  await turn(owner, 'purchases/licences', 'Revoke', { Reason: 'The operator sends empty files.' });
   await owner.sees('Not in force');
   await stage.shot(owner.page, 'desk-licences');
   assert.equal(

@@ -37,12 +37,12 @@ async function turnOf(party, address) {
 async function sellerApplies() {
   const { file } = cli('join', 'lake-weather', '--name', 'Lake Weather', '--name', '湖区气象');
   const written = readFileSync(join(stage.profile, file), 'utf8');
-  await turnOf(EXCHANGE, '#/join');
+  await turnOf(EXCHANGE, '#/inbox');
   await dropApplication(written.replace('Lake Weather', 'Lake Whether'));
   await office.sees('This is not a valid application');
   await dropApplication(written);
   await office.act('Admit');
-  await turnOf(AUTHORITY, '#/join');
+  await turnOf(AUTHORITY, '#/inbox');
   await dropApplication(written);
   await office.act('Register');
   const { registered, member } = cli('join', 'lake-weather');
@@ -128,10 +128,10 @@ async function joins() {
   await stage.shot(office.page, 'join-register');
   await office.act('Register');
   commandLineAgrees(files);
-  await ferry.act('Ask to be admitted');
-  await turnOf(EXCHANGE, '#/join');
+  await ferry.sees('send it this link');
+  await turnOf(EXCHANGE, '#/inbox');
   await otherKeyIsRefused(files.application);
-  await visit(office, '#/desk');
+  await visit(office, `#/join/${BUYER}`);
   await office.act('Admit');
 }
 
@@ -151,7 +151,7 @@ async function bareDecisionIsRefused(form, button) {
 async function deposits() {
   await ferry.follow('Deposit money');
   await ferry.act('Deposit', { Amount: '2,000.50' });
-  await turnOf(BANK, '#/desk');
+  await turnOf(BANK, '#/inbox');
   await office.sees('¥2,000.50');
   await stage.shot(office.page, 'join-bank-desk');
   await bareDecisionIsRefused('deposit-notice', 'Credit');
@@ -171,7 +171,7 @@ async function buys() {
     globalThis.clicks = 0;
     globalThis.addEventListener('pointerdown', () => globalThis.clicks++, true);
   });
-  await ferry.follow('Find data');
+  await page.getByRole('link', { name: 'Shop', exact: true }).click();
   await page.getByLabel('Search the offers').fill('rainfall');
   await page.keyboard.press('Enter');
   await page.locator('[data-test=offer]', { hasText: 'Daily rainfall' }).click();
@@ -181,12 +181,12 @@ async function buys() {
   assert.equal(readFileSync(await download.path(), 'utf8'), RAIN);
   assert.equal(await page.evaluate(() => globalThis.clicks), 4);
   await ferry.sees('The file matches the registered fingerprint');
-  order = page.url().split('/').pop();
+  order = /O-\w+/.exec(page.url())[0];
 }
 
 async function complains() {
   await ferry.act('Complain', { Reason: 'Five days of the week are missing.' });
-  await turnOf(EXCHANGE, '#/desk');
+  await turnOf(EXCHANGE, '#/inbox');
   await office.follow('Open the case');
   await office.act(
     'Convene a panel',
@@ -200,13 +200,13 @@ async function complains() {
 }
 
 async function withdraws() {
-  await visit(ferry, '#/money');
+  await visit(ferry, '#/finance');
   await ferry.click('Withdraw');
   await ferry.fill({ Amount: '1,600' });
   await ferry.click('Continue');
   await ferry.form.getByRole('alert').getByText('You have ¥1,500.50').waitFor();
   await ferry.submit({ Amount: '100.50' });
-  await turnOf(BANK, '#/money');
+  await turnOf(BANK, '#/finance');
   await bareDecisionIsRefused('withdrawal-request', 'Pay out');
   await office.sees('Requests that wait for you');
   await office.act('Pay out', { Booking: 'out-1' });
@@ -227,22 +227,23 @@ async function lacksMoney() {
   await ferry.click('Refresh');
   await ferry.click('Confirm the payout');
   const advice = ferry.page.getByRole('dialog').getByRole('link', { name: /Deposit.*Settlement bank/ });
-  assert.equal(await advice.getAttribute('href'), '#/money');
+  assert.equal(await advice.getAttribute('href'), '#/finance');
   await ferry.click('Close');
 }
 
 async function buysOwnership() {
-  await visit(ferry, `#/asset/${waves}`);
+  await visit(ferry, `#/product/${waves}?tab=rights`);
   await ferry.act('Give a mandate to buy', { Highest: '300', Most: '600' });
-  await turnOf(SELLER, `#/asset/${waves}`);
+  await turnOf(SELLER, `#/product/${waves}?tab=rights`);
   await office.act('Sell ownership', { Buyer: { party: BUYER }, Price: '400', 'The file': { option: 'none' } });
-  await visit(ferry, '#/money');
-  await ferry.sees('¥600.00 left of ¥600.00');
+  await visit(ferry, '#/finance');
   await ferry.sees('Sale of ownership');
   await stage.shot(ferry.page, 'join-sale');
   await ferry.click('Agree to the sale');
   await ferry.sees('the sale does not deliver the file');
   await stage.sign(ferry.page);
+  await visit(ferry, '#/settings/mandates');
+  await ferry.sees('left of ¥600.00');
   await ferry.act('Revoke');
   assert.equal((await stage.play('get', [`/v1/assets/${waves}`])).asset.owners[0].organisation, BUYER);
   assert.equal(await balance(), 100_000);

@@ -16,6 +16,7 @@ const dialogue = ({ page }) => page.locator('[data-test=signing]');
 let code;
 
 test('the exchange publishes its tariff', async () => {
+  await exchange.visit('settings/tariff');
   await exchange.click('Publish a tariff');
   await exchange.fill({ 'Fee for files': '300', 'Fee for calls': '5' });
   await exchange.click('Continue');
@@ -29,7 +30,7 @@ test('the secrecy authority has its task at once, with fields and sample', async
     Title: 'Tea rain',
     Sample: { option: '5' },
   });
-  await secrecy.desk('Waiting');
+  await secrecy.visit('inbox');
   await secrecy.click('Record the review');
   await secrecy.sees(/signed review report.*only its fingerprint/);
   await stage.dismiss(secrecy.page);
@@ -45,7 +46,7 @@ test('it gets the file only when the seller agrees', async () => {
   await seller.act('Decline', { Reason: 'Ask tomorrow' });
   await secrecy.main.locator('[data-test=review]').getByText('Ask tomorrow').waitFor();
   await secrecy.act('Ask for the file', {});
-  await seller.desk('Waiting');
+  await seller.visit('inbox');
   await seller.click('Allow the download');
   assert.match(await stage.sign(seller.page), /download the whole file of Tea rain/);
   assert.equal(readFileSync(await stage.save(secrecy.page, 'Download the file'), 'utf8'), CONTENT);
@@ -53,25 +54,25 @@ test('it gets the file only when the seller agrees', async () => {
   await stage.shot(secrecy.page, 'review');
 });
 
-test('the seller signs one plain sentence, and then a listing that pays the tariff', async () => {
+test('the seller signs once, for a listing that pays the tariff', async () => {
   for (const office of ['secrecy-authority', 'sector-authority'])
     await stage.play('cli', ['approve', code, '--wait', '--as', office]);
   await secrecy.main.locator('[data-test=review]').waitFor({ state: 'detached' });
   await secrecy.main.locator('[data-test=supervision]').waitFor();
-  await seller.page.evaluate((asset) => (location.hash = `#/sell/${asset}`), code);
-  await seller.sees('Nothing is on sale yet');
-  assert.doesNotMatch(await dialogue(seller).innerText(), /aggregat|processing|operate/i);
-  await stage.shot(seller.page, 'preparation');
-  await stage.sign(seller.page);
+  await seller.visit('inbox');
+  await seller.follow('Take the next step');
+  await seller.click('Put it on sale');
   await dialogue(seller)
     .getByText(/ 2\.5% .* 97\.5% /)
     .waitFor();
+  assert.doesNotMatch(await dialogue(seller).innerText(), /aggregat|processing|operate/i);
   assert.equal((await dialogue(seller).innerText()).match(/¥300\.00/g).length, 1);
   await stage.sign(seller.page);
 });
 
-test('the desk flags a fee below the tariff and a loopback address', async () => {
+test('the inbox flags a fee below the tariff and a loopback address', async () => {
   await exchange.act('Publish a tariff', { 'Fee for files': '3' });
+  await exchange.visit('inbox');
   await exchange.sees('fee is 2.5%, below its tariff of 3%');
   await exchange.sees('works only on the computer that runs the service');
   await exchange.click('中文');

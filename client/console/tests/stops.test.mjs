@@ -27,7 +27,7 @@ before(async () => {
 });
 after(() => stage.close());
 
-test('a stop shows with its appeal, keeps buyers away, and is decided at the desk', async () => {
+test('a stop shows with its appeal, keeps buyers away, and is decided in the inbox', async () => {
   const { asset, listing } = await listedAsset();
   const subject = `asset/${asset}`;
   const freeze = { subject, reason: 'suspected leak', evidence, expires_ms: String(Date.now() + 1_800_000) };
@@ -36,7 +36,9 @@ test('a stop shows with its appeal, keeps buyers away, and is decided at the des
 
   const holder = await openDesk(stage, owner);
   await visit(holder, `#/asset/${asset}`);
+  await holder.follow('History');
   await holder.sees('appealed against a stop.');
+  await holder.follow('Record');
   const stops = await holder.main.getByRole('list', { name: 'Stops' }).innerText();
   assert.match(
     stops,
@@ -64,14 +66,16 @@ test('a stop shows with its appeal, keeps buyers away, and is decided at the des
   await stage.shot(first.page, 'stop-waiting');
   await first.act('End the stop', { Reason: 'no grounds', 'Also signed by': { party: 'X-LEADING-GROUP-2' } });
   const second = await openDesk(stage, 'X-LEADING-GROUP-2');
+  await second.main.getByRole('heading', { name: / will .*freeze/ }).waitFor();
   await second.act('Read the draft');
   await holder.main.getByRole('list', { name: 'Stops' }).waitFor({ state: 'detached' });
 
   await act('X-SECRECY-AUTHORITY', 'freeze', { ...freeze, evidence: 'cd'.repeat(32) });
   await holder.sees('This asset is frozen');
   await act(['X-LEADING-GROUP-1', 'X-LEADING-GROUP-2'], 'decide_stop', { subject, reason: 'still no grounds' });
+  await holder.follow('History');
   await holder.sees('decided on a stop.');
-  await visit(first, `#/asset/${asset}`);
+  await visit(first, `#/product/${asset}?tab=history`);
   await first.sees('ended a stop.');
 });
 
@@ -84,7 +88,7 @@ test('a copy, an officer that has yet to sign and a held price say what they wai
   await act(AUTHORITY, 'object_to_asset', { asset, reason: 'title in doubt', evidence });
 
   const customer = await openDesk(stage, buyer);
-  await customer.desk('Orders');
+  await customer.visit('purchases/orders');
   await customer.sees('The money waits until the objection is decided');
   await stage.shot(customer.page, 'order-held');
   await visit(customer, `#/record/order/${order}`);
@@ -106,7 +110,7 @@ test('a buyer appeals against the revocation of its paid licence, and gets it ba
 
   const customer = await openDesk(stage, buyer);
   await customer.sees('An authority has revoked this');
-  await customer.desk('Licences');
+  await customer.visit('purchases/licences');
   await customer.sees('misuse');
   await stage.shot(customer.page, 'licence-revoked');
   await customer.act('Appeal', { Reason: 'we kept to the terms' });

@@ -8,6 +8,7 @@ import {
   LoadState,
   may,
   me,
+  PageTabs,
   revision,
   route,
   SignInPrompt,
@@ -20,7 +21,6 @@ import { isOffice } from '../../frame/offices';
 import '../../shared/accounts/accounts.css';
 import ActionButtons from '../../shared/forms/ActionButtons.vue';
 import ActionDialog from '../../shared/forms/ActionDialog.vue';
-import '../../shared/forms/desk.css';
 import { loadRecords, myId } from '../../shared/records/records';
 import CorrectionsTab from './CorrectionsTab.vue';
 import DaysTab from './DaysTab.vue';
@@ -55,7 +55,7 @@ const titleOf = (id: string) =>
     payouts: t('出金', 'Payouts'),
     days: t('日终对账', 'Reconciliation'),
     corrections: t('入账更正', 'Corrections'),
-  })[id];
+  })[id] ?? id;
 </script>
 
 <template>
@@ -91,16 +91,11 @@ const titleOf = (id: string) =>
             >{{ code }}</a
           >
         </nav>
-        <InheritedLines v-if="tab === 'waiting' && isBank && hasRules5()" :currency="currency" />
-        <nav class="desk-tabs no-print" :aria-label="t('存管栏目', 'Custody sections')">
-          <a
-            v-for="id in tabs"
-            :key="id"
-            :href="link('bank', id, { currency })"
-            :aria-current="id === tab ? 'page' : undefined"
-            >{{ titleOf(id) }}</a
-          >
-        </nav>
+        <PageTabs
+          :label="t('存管栏目', 'Custody sections')"
+          :current="tab"
+          :tabs="tabs.map((id) => ({ id, title: titleOf(id), href: link('bank', id, { currency }) }))"
+        />
         <InheritedLines v-if="tab === 'waiting' && isBank && hasRules5()" :currency="currency" />
         <OwnComputer v-if="own && tab === 'statement'"><StatementImport :head="own" /></OwnComputer>
         <OwnComputer v-else-if="tab === 'waiting'"><WaitingLines :currency="currency" /></OwnComputer>

@@ -1,6 +1,6 @@
 <!-- Shows work that needs the bank's private files, or says where to do it. -->
 <script setup lang="ts">
-import { may, NoticeBar, PowerNotice, t } from '../../frame';
+import { may, NoticeBar, portal, PowerNotice, t } from '../../frame';
 import CommandHint from '../../frame/components/CommandHint.vue';
 import { isOwnComputer } from './jobs';
 </script>
@@ -11,11 +11,11 @@ import { isOwnComputer } from './jobs';
   <NoticeBar v-else>
     {{
       t(
-        '银行流水和账号只保存在贵行，不会发给门户或节点。请在保存这些文件的电脑上启动控制台，并在那里办理。',
-        'Statements and account numbers stay with the bank, and never reach a portal or a node. Start the console on the computer that keeps them, and do this there.',
+        '银行流水和付款文件只保存在贵行，不会发给门户或节点。请在保存这些文件的电脑上启动控制台，并在那里办理。',
+        'Statements and payout files stay with the bank, and never reach a portal or a node. Start the console on the computer that keeps them, and do this there.',
       )
     }}
-    <CommandHint :words="['console']">
+    <CommandHint :words="portal ? ['console', '--papers', portal.url] : ['console']">
       <p>
         {{
           t(

@@ -6,6 +6,7 @@ import { setting } from '../../frame/setting';
 import { ElButton } from '../../frame/widgets';
 import type { Row } from '../../shared/accounts/custody';
 import SomeOf from '../../shared/lists/SomeOf.vue';
+import type { AccountIntake } from './accounts';
 import { runJob, signPlan, withoutCommand, type Plan } from './jobs';
 import JobState from './JobState.vue';
 import ResumePayouts from './ResumePayouts.vue';
@@ -13,7 +14,7 @@ import ResumePayouts from './ResumePayouts.vue';
 type PayoutPlan = Plan & Row<'file', 'more'> & { left_out: Row<'payout' | 'amount' | 'why', 'member'>[] };
 type Saved = Row<'file' | 'count' | 'total' | 'content'>;
 
-const { currency } = defineProps<{ currency: string; openFiles: string[] }>();
+const { currency, intake } = defineProps<{ currency: string; openFiles: string[]; intake: AccountIntake }>();
 const { busy, failure, attempt } = useAttempt();
 const format = setting('payout-format', ['utf-8', 'gb18030', 'xlsx']);
 const template = shallowRef<File>();
@@ -37,6 +38,7 @@ async function save(file: string, again: boolean) {
 
 async function make() {
   plan.value = saved.value = undefined;
+  await intake.collect();
   plan.value = await runJob<PayoutPlan>('payouts', currency, layout(), template.value);
   if (Number(plan.value.file) && (await signPlan(plan.value))) await save(plan.value.file, false);
 }

@@ -6,11 +6,13 @@ import { loadCustody } from '../../shared/accounts/custody';
 import PayoutList from '../../shared/accounts/PayoutList.vue';
 import { myId } from '../../shared/records/records';
 import AccountFiles from './AccountFiles.vue';
+import { useAccountIntake } from './accounts';
 import { correctFailure } from './lines';
 import OwnComputer from './OwnComputer.vue';
 import PayoutFile from './PayoutFile.vue';
 
 const { currency, isBank } = defineProps<{ currency: string; isBank: boolean }>();
+const intake = useAccountIntake(currency);
 const custody = useLoad(() => loadCustody({ currency, top: 1000 }));
 const payouts = computed(() => custody.data?.payouts.filter(({ bank }) => !isBank || bank === myId()) ?? []);
 const openFiles = computed(() => [
@@ -21,8 +23,8 @@ const openFiles = computed(() => [
 <template>
   <OwnComputer v-if="isBank">
     <div class="split">
-      <PayoutFile :currency="currency" :open-files="openFiles" />
-      <AccountFiles :currency="currency" />
+      <PayoutFile :currency="currency" :open-files="openFiles" :intake="intake" />
+      <AccountFiles :intake="intake" />
     </div>
   </OwnComputer>
   <LoadState :of="custody">

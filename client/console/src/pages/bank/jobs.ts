@@ -15,7 +15,7 @@ const FILE_BYTES_MAX = 64 << 20;
 const OPERATIONS_MAX = 1000;
 const WEIGHT_MAX = 3000;
 
-/** SECURITY: statements and account files must never be sent to a portal or a node. */
+/** SECURITY: the bank's own files must never be sent to a portal or a node. */
 export const isOwnComputer = computed(() => Boolean(forwarded.value) && !portal.value);
 export const progress = ref('');
 

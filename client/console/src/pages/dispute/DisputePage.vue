@@ -22,10 +22,10 @@ import { loadCase, outcomeText, stageName, stageOf } from '../../shared/disputes
 import { nextBeats, pastBeats, type CaseBeat } from '../../shared/disputes/story';
 import ActionButtons from '../../shared/forms/ActionButtons.vue';
 import ActionDialog from '../../shared/forms/ActionDialog.vue';
-import '../../shared/forms/desk.css';
-import DepositCard from '../../shared/orders/DepositCard.vue';
+import MoneyCard from '../../shared/orders/MoneyCard.vue';
 import { myId } from '../../shared/records/records';
 import DisputeMoney from './DisputeMoney.vue';
+import DisputePapers from './DisputePapers.vue';
 
 const { id } = route;
 const loaded = useLoad(
@@ -68,20 +68,23 @@ const beats = computed((): CaseBeat[] =>
       </NoticeBar>
       <ActionButtons :actions="caseActions(found, Boolean(loaded.data?.isOwner))" />
       <div class="split">
-        <section class="card">
-          <h2>{{ t('经过与后续', 'The story so far, and what comes next') }}</h2>
-          <StoryLine v-slot="{ beat }" :beats="beats">
-            <p v-if="beat.members" class="desk-facts">
-              {{ t('成员', 'Members') }} <PartyName v-for="member in beat.members" :id="member" :key="member" />
-            </p>
-            <details v-if="beat.evidence" class="desk-hint">
-              <summary>{{ t('证明材料的指纹', 'Fingerprint of the evidence') }}</summary>
-              <span class="code">{{ beat.evidence }}</span>
-            </details>
-          </StoryLine>
-        </section>
         <div class="stack">
-          <DepositCard v-if="found.deposit" :deposit="found.deposit" />
+          <DisputePapers :found="found" :beats="beats" />
+          <section class="card">
+            <h2>{{ t('经过与后续', 'The story so far, and what comes next') }}</h2>
+            <StoryLine v-slot="{ beat }" :beats="beats">
+              <p v-if="beat.members" class="desk-facts">
+                {{ t('成员', 'Members') }} <PartyName v-for="member in beat.members" :id="member" :key="member" />
+              </p>
+              <details v-if="beat.evidence" class="desk-hint">
+                <summary>{{ t('证明材料的指纹', 'Fingerprint of the evidence') }}</summary>
+                <span class="code">{{ beat.evidence }}</span>
+              </details>
+            </StoryLine>
+          </section>
+        </div>
+        <div class="stack">
+          <MoneyCard v-if="found.deposit" :view="found" />
           <DisputeMoney v-else :found="found" />
           <section class="card">
             <h2>{{ t('当事各方', 'Who and what') }}</h2>

@@ -23,12 +23,12 @@ import { creditForm, loadBalances } from '../../shared/accounts/banking';
 import { readsPapers } from '../../shared/accounts/papers';
 import PortalContact from '../../shared/accounts/PortalContact.vue';
 import RequestItem from '../../shared/accounts/RequestItem.vue';
-import { askToBeAdmitted, isOpen, loadRequests } from '../../shared/accounts/requests';
+import { isOpen, loadRequests } from '../../shared/accounts/requests';
 import { admitting, differsFromRegister, loadStanding, registering } from '../../shared/accounts/standing';
 import ActionButtons from '../../shared/forms/ActionButtons.vue';
 import { just, primary, type Action } from '../../shared/forms/form';
 import { confirm } from '../../shared/governance/decisions';
-import { hasRequests } from '../../shared/records/statements';
+import AdmissionNote from './AdmissionNote.vue';
 import PapersCard from './PapersCard.vue';
 import SendApplication from './SendApplication.vue';
 import { joiningSteps, type Step } from './steps';
@@ -71,7 +71,6 @@ function actionsAt({ name, state }: Step): Action[] {
   if (name === 'admit' && request.value && isOpen(request.value)) return [];
   if (name === 'admit' && isOffice('EXCHANGE'))
     return [primary(t('吸收为会员', 'Admit'), () => ({ operations: () => admitting(now, application) }))];
-  if (name === 'admit' && isMine.value && hasRequests.value) return [askToBeAdmitted()];
   if (name === 'deposit' && now.entry && isOffice('SETTLEMENT_BANK'))
     return [primary(t('记入入金', 'Credit a deposit'), () => creditForm({ holder: id }))];
   return [];
@@ -101,7 +100,7 @@ function actionsAt({ name, state }: Step): Action[] {
             >{{ t('补办密钥', 'Replace lost keys') }}</a
           >
         </NoticeBar>
-        <PapersCard v-if="applied.data && readsPapers()" :key-id="applied.data.keyId" :is-granted="false" />
+        <PapersCard v-if="applied.data && readsPapers()" :key-id="applied.data.keyId" />
       </template>
       <p v-else-if="!about" class="card empty">
         {{ t('该机构尚未登记。', 'This organisation is not registered yet.') }}
@@ -116,11 +115,7 @@ function actionsAt({ name, state }: Step): Action[] {
             v-if="applied.data && !standing?.entry && !decides"
             :application="applied.data.application"
           />
-          <PapersCard
-            v-if="applied.data && readsPapers()"
-            :key-id="applied.data.keyId"
-            :is-granted="Boolean(standing?.entry) && !standing?.isUnconfirmed"
-          />
+          <PapersCard v-if="applied.data && readsPapers()" :key-id="applied.data.keyId" />
           <NoticeBar v-if="isMine && !myKey && hasRules4()" :title="t('请收好密钥文件', 'Put your key file away')">
             <div class="page-head">
               <span>{{
@@ -129,23 +124,21 @@ function actionsAt({ name, state }: Step): Action[] {
                   'For daily work, use a key with a limit. It also keeps you signed in.',
                 )
               }}</span>
-              <a class="button" :href="link('team')">{{ t('生成日常密钥', 'Make an everyday key') }}</a>
+              <a class="button" :href="link('settings', 'team')">{{ t('生成日常密钥', 'Make an everyday key') }}</a>
             </div>
           </NoticeBar>
           <section class="card">
             <h2>{{ t('办理进度', 'Progress') }}</h2>
             <StoryLine v-slot="{ beat }" :beats="joiningSteps(standing, progress.data?.hasMoney)">
               <RequestItem v-if="beat.name === 'admit' && request" class="request" :request="request" />
-              <p v-if="beat.name === 'admit' && beat.state === 'now' && isMine && !hasRequests" class="muted">
-                {{ t('请将本页链接发给交易中心。', 'Send the exchange the link to this page.') }}
-              </p>
+              <AdmissionNote v-else-if="beat.name === 'admit' && beat.state === 'now' && isMine" />
               <ActionButtons :actions="actionsAt(beat)">
                 <template v-if="beat.name === 'deposit' && isMine && standing?.membership">
-                  <a class="button" :class="{ primary: beat.state === 'now' }" :href="link('money')">{{
+                  <a class="button" :class="{ primary: beat.state === 'now' }" :href="link('finance')">{{
                     t('去入金', 'Deposit money')
                   }}</a>
                   <a class="button" :href="link('shop')">{{ t('选购数据', 'Find data') }}</a>
-                  <a class="button" :href="link('sell')">{{ t('出售数据', 'Sell data') }}</a>
+                  <a class="button" :href="link('products', 'new')">{{ t('出售数据', 'Sell data') }}</a>
                 </template>
               </ActionButtons>
             </StoryLine>

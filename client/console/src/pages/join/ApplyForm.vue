@@ -1,6 +1,6 @@
 <!-- A new company, or one that has lost its keys, says who it is and makes its key. -->
 <script setup lang="ts">
-import { computed, nextTick, reactive, ref, watchEffect } from 'vue';
+import { computed, nextTick, reactive, ref, toRefs, watchEffect } from 'vue';
 import {
   askSignIn,
   FileDrop,
@@ -22,6 +22,7 @@ import { passphraseHint } from '../../shared/accounts/new-keys';
 import { mistakesInPapers, type Papers } from '../../shared/accounts/papers';
 import PortalContact from '../../shared/accounts/PortalContact.vue';
 import PartyInput from '../../shared/forms/PartyInput.vue';
+import { keepTyped, keptFiles } from '../../shared/forms/typed';
 import { apply, mistakesIn, type Answers } from './apply';
 import PapersFields from './PapersFields.vue';
 import { claimSteps, joiningSteps } from './steps';
@@ -40,6 +41,11 @@ const answers = reactive<Answers>({
   pem: '',
 });
 const papers = ref<Papers>({ name: '', phone: '', email: '', note: '' });
+// The passphrase and the key are never stored.
+const { zh, en, code, registered, kind, region } = toRefs(answers);
+const { name, phone, email, note } = toRefs(papers.value);
+const forget = keepTyped(purpose, reactive({ zh, en, code, registered, kind, region, name, phone, email, note }));
+const files = keptFiles(purpose);
 const form = ref<HTMLFormElement>();
 const keyName = ref('');
 const wasTried = ref(false);
@@ -64,7 +70,10 @@ async function submit() {
   wasTried.value = true;
   const all = { ...mistakes.value, ...(portal.value && mistakesInPapers(papers.value)) };
   if (!Object.values(all).some(Boolean))
-    return attempt(async () => (location.hash = await apply(answers, papers.value, purpose)));
+    return attempt(async () => {
+      location.hash = await apply(answers, papers.value, purpose);
+      forget();
+    });
   await nextTick();
   form.value?.querySelector<HTMLElement>('[aria-invalid=true]')?.focus();
 }
@@ -126,7 +135,14 @@ async function submit() {
           :mistake="mistakes.code"
         />
       </div>
-      <PapersFields v-if="portal" v-model="papers" :was-tried="wasTried" />
+      <PapersFields
+        v-if="portal"
+        v-model="papers"
+        :purpose="purpose"
+        :kept="files.licence"
+        @file="files.licence = $event"
+        :was-tried="wasTried"
+      />
       <h2>{{ t('签名密钥', 'Your key') }}</h2>
       <p class="muted">
         {{

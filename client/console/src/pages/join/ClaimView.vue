@@ -18,11 +18,12 @@ import { isOffice } from '../../frame/offices';
 import { signInWith } from '../../frame/signing/keys';
 import { newKey, openLink } from '../../shared/accounts/application';
 import { checkCode } from '../../shared/accounts/new-keys';
+import { isDrafted } from '../../shared/accounts/open-applications';
 import { readsPapers } from '../../shared/accounts/papers';
 import PortalContact from '../../shared/accounts/PortalContact.vue';
 import { holdsKey, loadStanding } from '../../shared/accounts/standing';
 import ActionButtons from '../../shared/forms/ActionButtons.vue';
-import { isDrafted, replaceKeys } from './claim';
+import { replaceKeys } from './claim';
 import PapersCard from './PapersCard.vue';
 import SendApplication from './SendApplication.vue';
 import { claimSteps } from './steps';
@@ -62,7 +63,9 @@ watchEffect(() => {
               'Money, assets and licences are unchanged. All earlier keys have ended, so employees need new invitations, and a seller sets up its delivery again.',
             )
           }}
-          <a v-if="me?.id === claim.data.id" :href="link('team')">{{ t('重建团队', 'Set up your team') }}</a>
+          <a v-if="me?.id === claim.data.id" :href="link('settings', 'team')">{{
+            t('重建团队', 'Set up your team')
+          }}</a>
         </NoticeBar>
         <NoticeBar
           v-else-if="decides"
@@ -76,7 +79,7 @@ watchEffect(() => {
           }}</NoticeBar
         >
         <SendApplication v-else :application="claim.data.application" purpose="new_key" />
-        <PapersCard v-if="decides && readsPapers()" :key-id="claim.data.keyId" :is-granted="claim.data.isDone" />
+        <PapersCard v-if="decides && readsPapers()" :key-id="claim.data.keyId" />
         <section class="card stack">
           <h2>{{ t('办理进度', 'Progress') }}</h2>
           <StoryLine :beats="claimSteps(claim.data.stepsDone)" />

@@ -1,19 +1,18 @@
 <!-- The way in. A visitor applies, an applicant follows its progress, and an office decides. -->
 <script setup lang="ts">
-import { computed } from 'vue';
-import { me, route, t } from '../../frame';
+import { computed, watchEffect } from 'vue';
+import { link, me, route } from '../../frame';
 import { isOffice } from '../../frame/offices';
-import ApplicationList from '../../shared/accounts/ApplicationList.vue';
-import OfficeWork from '../../shared/accounts/OfficeWork.vue';
-import WaitingRequests from '../../shared/accounts/WaitingRequests.vue';
 import ActionDialog from '../../shared/forms/ActionDialog.vue';
-import '../../shared/forms/desk.css';
 import ApplicantView from './ApplicantView.vue';
 import ApplyForm from './ApplyForm.vue';
 import ClaimView from './ClaimView.vue';
 
 const decides = computed(() => isOffice('INFORMATISATION_AUTHORITY') || isOffice('EXCHANGE'));
 const applicant = computed(() => route.id || (decides.value ? '' : me.value?.id));
+watchEffect(() => {
+  if (route.page === 'join' && decides.value && !route.id && !route.query.purpose) location.replace(link('inbox'));
+});
 </script>
 
 <template>
@@ -23,13 +22,7 @@ const applicant = computed(() => route.id || (decides.value ? '' : me.value?.id)
       <ApplyForm v-else purpose="new_key" />
     </template>
     <ApplicantView v-else-if="applicant" :id="applicant" :packed="route.query.application" />
-    <template v-else-if="decides">
-      <h1>{{ t('登记与入会', 'Registration and membership') }}</h1>
-      <ApplicationList />
-      <OfficeWork />
-      <WaitingRequests v-if="isOffice('EXCHANGE')" />
-    </template>
-    <ApplyForm v-else purpose="join" />
+    <ApplyForm v-else-if="!decides" purpose="join" />
     <ActionDialog />
   </div>
 </template>

@@ -2,14 +2,21 @@
 <script setup lang="ts">
 import { computed } from 'vue';
 import { FileDrop, portal, t, useAttempt } from '../../frame';
+import type { Purpose } from '../../shared/accounts/application';
 import LabelledInput from '../../shared/accounts/LabelledInput.vue';
 import { mistakesInPapers, readLicence, type Papers } from '../../shared/accounts/papers';
 
-const { wasTried } = defineProps<{ wasTried: boolean }>();
+const { wasTried, kept } = defineProps<{ wasTried: boolean; purpose: Purpose; kept?: File }>();
+const emit = defineEmits<{ file: [File] }>();
 const papers = defineModel<Papers>({ required: true });
 const mistakes = computed(() => (wasTried ? mistakesInPapers(papers.value) : undefined));
 const { failure, attempt } = useAttempt();
-const choose = (file: File) => attempt(async () => (papers.value.licence = await readLicence(file)));
+const choose = (file: File) =>
+  attempt(async () => {
+    papers.value.licence = await readLicence(file);
+    emit('file', file);
+  });
+if (kept) void choose(kept);
 </script>
 
 <template>
@@ -21,6 +28,12 @@ const choose = (file: File) => attempt(async () => (papers.value.licence = await
         `Only the authority and the operator of this portal see these. They stay off the ledger, and the portal erases them within ${portal?.application_days} days.`,
       )
     }}
+    <template v-if="purpose === 'join'">{{
+      t(
+        '申请获准的，联系人、电话和邮箱将长期保留，供日后补办密钥时核实。',
+        'If you are accepted, it keeps the contact for good, so that the authority can check a later request for new keys.',
+      )
+    }}</template>
   </p>
   <div class="desk-form">
     <LabelledInput

@@ -1,11 +1,10 @@
 // How the authority replaces an organisation's lost keys: on evidence, and never without a member of the leading group.
-import type { api } from '@sanquan/client';
-import { hasPassed, hasRules5, t } from '../../frame';
+import { hasRules5, t } from '../../frame';
 import { officesWith } from '../../frame/offices';
 import type { Checked } from '../../shared/accounts/application';
 import { checkCodeMistake } from '../../shared/accounts/new-keys';
 import { answersTo, evidenceField, primary } from '../../shared/forms/form';
-import { loadList, myId } from '../../shared/records/records';
+import { myId } from '../../shared/records/records';
 
 export const replaceKeys = ({ application: { organisation }, keyId }: Checked) =>
   primary(t('更换密钥', 'Replace its keys'), () => ({
@@ -36,13 +35,3 @@ export const replaceKeys = ({ application: { organisation }, keyId }: Checked) =
       { claim_organisation: { id: organisation.id, keys: organisation.keys, threshold: 1, evidence } },
     ],
   }));
-
-/** Whether the reader's draft for this key waits for its second signature. */
-export async function isDrafted({ application: { organisation } }: Checked): Promise<boolean> {
-  const proof = organisation.keys?.[0].possession;
-  return (await loadList('/v1/drafts', (page: api.DraftPage) => page.drafts)).some(
-    ({ draft }) =>
-      !hasPassed(draft.expires_ms) &&
-      draft.operations.some((one) => one.claim_organisation?.keys?.[0]?.possession === proof),
-  );
-}

@@ -1,16 +1,20 @@
 <!-- Payouts with their states, and what the member, the bank or a regulator can do about each. -->
 <script setup lang="ts">
-import { dateTime, hasPassed, may, money, PartyName, t, visible } from '../../frame';
+import { dateTime, hasPassed, may, money, PartyName, t, useLoad, visible } from '../../frame';
 import { isOffice } from '../../frame/offices';
 import ActionButtons from '../forms/ActionButtons.vue';
 import type { Action } from '../forms/form';
 import SomeOf from '../lists/SomeOf.vue';
 import { myId } from '../records/records';
+import { lackingAccountText, loadStalledCurrencies } from './account-papers';
 import './accounts.css';
 import { cancelPayout, failPayout, isOpenPayout, judgePayout, type Payout } from './custody';
 
 /** `correct` is the bank's way to undo a failure that it reported by mistake. */
-const { correct } = defineProps<{ payouts: Payout[]; correct?: (payout: Payout) => Action }>();
+const { payouts, correct } = defineProps<{ payouts: Payout[]; correct?: (payout: Payout) => Action }>();
+
+const isOwnRequest = ({ member, status }: Payout) => member === myId() && status === 'requested';
+const stalled = useLoad<string[]>(async () => (payouts.some(isOwnRequest) ? loadStalledCurrencies() : []));
 
 const TONES: Record<string, string> = { requested: 'warn', confirmed: 'good', failed: 'bad', returned: 'bad' };
 const stateName = ({ status }: Payout) =>
@@ -53,6 +57,9 @@ function actionsOf(one: Payout) {
             <span v-if="Number(one.file) && one.member !== myId()">{{
               t(`第 ${one.file} 号文件`, `File ${one.file}`)
             }}</span>
+          </p>
+          <p v-if="isOwnRequest(one) && stalled.data?.includes(one.currency)" class="desk-mistake">
+            {{ lackingAccountText() }}
           </p>
           <p v-if="one.reason" translate="no">{{ visible(one.reason) }}</p>
         </div>

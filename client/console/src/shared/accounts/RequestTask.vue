@@ -1,4 +1,4 @@
-<!-- A request on its addressee's desk. -->
+<!-- A request in its addressee's inbox. -->
 <script setup lang="ts">
 import { LoadState, useLoad } from '../../frame';
 import { loadStatement } from '../records/statements';

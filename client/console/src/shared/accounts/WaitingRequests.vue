@@ -1,4 +1,4 @@
-<!-- The most urgent requests that wait for this exchange or bank. Its desk has all of them. -->
+<!-- The most urgent requests that wait for this exchange or bank. Its inbox has all of them. -->
 <script setup lang="ts">
 import { get, link, LoadState, t, useLoad } from '../../frame';
 import type { Tables } from '../records/records';
@@ -16,13 +16,12 @@ const waiting = useLoad(
 </script>
 
 <template>
-  <section class="card">
+  <section v-if="waiting.error || waiting.data?.length" class="card">
     <h2>{{ t('待办理的申请', 'Requests that wait for you') }}</h2>
     <LoadState :of="waiting">
       <RequestTask v-for="id in waiting.data?.slice(0, SHOWN_MAX)" :id="id" :key="id" />
-      <p v-if="!waiting.data?.length" class="muted">{{ t('暂无申请。', 'No request is waiting.') }}</p>
-      <p v-else-if="waiting.data.length > SHOWN_MAX">
-        <a :href="link('desk')">{{ t('其余申请见工作台', 'The others are on your desk') }}</a>
+      <p v-if="waiting.data && waiting.data.length > SHOWN_MAX">
+        <a :href="link('inbox')">{{ t('其余申请见待办', 'The others are in your inbox') }}</a>
       </p>
     </LoadState>
   </section>

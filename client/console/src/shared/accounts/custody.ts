@@ -8,7 +8,7 @@ export type Row<Always extends string, Sometimes extends string = never> = Recor
   Partial<Record<Sometimes, string>>;
 
 export type CustodyAccount = Row<'currency' | 'bank' | 'account_name' | 'account_number', 'branch' | 'reference'>;
-export type Registration = Row<'currency' | 'member', 'bank' | 'account' | 'next_from'>;
+export type Registration = Row<'currency' | 'member', 'bank' | 'account' | 'next_bank' | 'next_account' | 'next_from'>;
 export type Payout = Row<
   'payout' | 'bank' | 'currency' | 'amount' | 'status' | 'requested',
   'member' | 'due' | 'file' | 'sends_back' | 'reason'

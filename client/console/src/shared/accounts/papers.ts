@@ -24,6 +24,8 @@ export interface Filed {
   purpose: Purpose;
   application: Application;
   contact?: Partial<Pick<Papers, 'name' | 'phone' | 'email'>>;
+  /** For lost keys: the contact that the organisation gave when it joined. */
+  known_contact?: Filed['contact'];
   note?: string;
   licence?: { type: string; bytes: number };
   status: 'waiting' | 'closed';
@@ -57,7 +59,12 @@ export const mistakesInPapers = ({ name, phone, email, licence }: Papers) => ({
 
 export async function sendPapers(papers: Papers, application: Application, purpose: Purpose, as: Credentials) {
   const { note, licence, ...contact } = papers;
-  await request('POST', APPLICATIONS, JSON.stringify({ purpose, application, contact, note, licence }), as);
+  await request(
+    'POST',
+    APPLICATIONS,
+    JSON.stringify({ purpose, application, contact, note, licence, keep_contact: purpose === 'join' }),
+    as,
+  );
 }
 
 /** SECURITY: a stranger chose the file's name, so it is saved under one that fits its content. */
@@ -67,4 +74,5 @@ export async function saveLicence({ id, application, licence }: Filed): Promise<
 }
 
 /** Erases the papers. A reason declines the application. */
-export const closeApplication = ({ id }: Filed, reason: string) => post(`${APPLICATIONS}/${id}/close`, { reason });
+export const closeApplication = ({ id }: Filed, reason: string) =>
+  post<Filed>(`${APPLICATIONS}/${id}/close`, { reason });

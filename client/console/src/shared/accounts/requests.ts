@@ -62,16 +62,6 @@ const closing = (request: string, refusal?: string): wire.Operation => ({
   },
 });
 
-export const askToBeAdmitted = () =>
-  primary(t('申请入会', 'Ask to be admitted'), () => {
-    const ask = asking('membership-request');
-    const exchanges = officesWith('EXCHANGE');
-    return {
-      fields: exchanges.length === 1 ? undefined : [officeField('EXCHANGE', t('交易中心', 'Exchange'))],
-      operations: ({ office = exchanges[0] }) => [ask(office)],
-    };
-  });
-
 export const takeBack = (request: string) =>
   action(t('撤回', 'Take back'), () => withReason((reason) => ({ end_statement: { statement: request, reason } })));
 

@@ -28,7 +28,10 @@ export const holdsKey = ({ entry }: Pick<Standing, 'entry'>, keyId: string) =>
   entry?.keys.some((key) => key.key_id === keyId && !Number(key.revoked_ms) && lasts(key.valid_until_ms)) ?? false;
 
 /** SECURITY: anybody can apply under any id, so an application speaks for a registered organisation only with its key. */
-export function differsFromRegister({ entry }: Standing, { application, keyId }: Checked): boolean {
+export function differsFromRegister(
+  { entry }: Standing,
+  { application, keyId }: Pick<Checked, 'application' | 'keyId'>,
+): boolean {
   if (!entry) return false;
   const gist = ({ name, kind, region }: Omit<wire.RegisterOrganisation, 'keys'>) =>
     JSON.stringify([name?.zh ?? '', name?.en ?? '', kind, region]);

@@ -3,11 +3,16 @@
 import { computed } from 'vue';
 import { dateTime, link, NoticeBar, t, useLoad, visible } from '../../frame';
 import { outcomeOf, wasDisputed } from '../../frame/refunds';
+import { loadPapers } from '../papers/papers';
 import { loadCase, outcomeText, stageName, stageOf } from './dispute';
 import { nextBeats } from './story';
 
 const { order, live = false } = defineProps<{ order: string; live?: boolean }>();
 const found = useLoad(() => loadCase(order), { live });
+const hasCase = computed(() => Boolean(found.data && wasDisputed(found.data)));
+const files = useLoad(async () =>
+  (hasCase.value ? await loadPapers(`order/${order}`) : []).filter(({ kept }) => kept).map(({ file }) => visible(file)),
+);
 const stage = computed(() => found.data && stageOf(found.data));
 const outcome = computed(() => found.data && outcomeOf(found.data));
 const next = computed(() => {
@@ -19,13 +24,12 @@ const next = computed(() => {
 </script>
 
 <template>
-  <NoticeBar
-    v-if="stage && found.data && wasDisputed(found.data)"
-    :kind="outcome ? 'info' : 'warn'"
-    :title="stageName(stage)"
-  >
+  <NoticeBar v-if="stage && found.data && hasCase" :kind="outcome ? 'info' : 'warn'" :title="stageName(stage)">
     <p v-if="found.data.dispute?.complaint?.reason">
       {{ t('投诉理由：', 'The complaint: ') }}<q translate="no">{{ visible(found.data.dispute.complaint.reason) }}</q>
+    </p>
+    <p v-if="files.data?.length">
+      {{ t('所附材料：', 'Papers: ') }}<span translate="no">{{ files.data.join(t('、', ', ')) }}</span>
     </p>
     <p v-if="outcome">{{ outcomeText(outcome) }}</p>
     <p v-if="next">{{ next }}</p>

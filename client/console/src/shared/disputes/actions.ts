@@ -7,7 +7,6 @@ import {
   action,
   answersTo,
   basisPoints,
-  evidenceField,
   just,
   makeReference,
   primary,
@@ -20,6 +19,7 @@ import {
 } from '../forms/form';
 import { myId } from '../records/records';
 import { isUndecided, loadCase, outcomeText, sittingPanel, stageOf } from './dispute';
+import { withEvidence } from './evidence';
 import { refundFields, refundPreview } from './opinion';
 import { hasRemedy, remedyActions } from './remedies';
 
@@ -37,13 +37,12 @@ const stating = (name: string, value: string, evidence: string): wire.MakeStatem
   evidence: evidence || fingerprint(value),
 });
 
-const optionalEvidence = (): Field => ({ ...evidenceField(), optional: true });
-
-const pleaForm = (form: string, order: string, note: string): Form => ({
-  note,
-  fields: [reasonField(), optionalEvidence()],
-  operations: filing(form, order, ({ reason, evidence }) => stating('reason', reason, evidence)),
-});
+const pleaForm = (form: string, order: string, note: string): Form =>
+  withEvidence(order, {
+    note,
+    fields: [reasonField()],
+    operations: filing(form, order, ({ reason, evidence }) => stating('reason', reason, evidence)),
+  });
 
 const convene = (order: string) =>
   primary(t('组成评审组', 'Convene a panel'), () => {
@@ -71,17 +70,17 @@ const convene = (order: string) =>
 const giveOpinion = (found: Case) =>
   primary(t('发表评审意见', 'Give your opinion'), () => {
     const price = priceOf(found);
-    return {
+    return withEvidence(found.order.id, {
       note: t(
         `争议金额为 ${money(price)}。应向买方退还多少？裁定取多数成员支持的最高退款额，意见提交后不能更改。`,
         `The sum in dispute is ${money(price)}. How much should the buyer get back? The ruling is the highest refund that a majority supports, and you cannot change your opinion later.`,
       ),
-      fields: [...refundFields(price), optionalEvidence()],
+      fields: refundFields(price),
       preview: refundPreview(price),
       operations: filing('dispute-opinion', found.order.id, ({ percent, evidence }) =>
         stating('refund_basis_points', String(basisPoints(percent)), evidence),
       ),
-    };
+    });
   });
 
 export function decideComplaint(order: string): Action[] {
@@ -100,10 +99,7 @@ function hearingActions(found: Case, hasStanding: boolean): Action[] {
   const isSeated = sittingPanel(found)?.seats.some((seat) => seat.organisation === myId() && !seat.opinion);
   const isFirstAnswer = order.seller === myId() && !dispute?.seller_evidence;
   const label = isFirstAnswer ? t('答辩', 'Answer the complaint') : t('补充证据', 'Add evidence');
-  const note = t(
-    '各方和评审组都会看到理由。文件不会上传，请另行送交。',
-    'The parties and the panel will read your reason. A file is not uploaded, so send it to them yourself.',
-  );
+  const note = t('各方和评审组都会看到理由。', 'The parties and the panel will read your reason.');
   return [
     ...(isSeated ? [giveOpinion(found)] : []),
     ...(hearing?.may_convene ? [convene(order.id)] : []),

@@ -2,6 +2,7 @@
 import { t } from '../../frame';
 import type { Case } from '../../frame/refunds';
 import { action, just, primary, withReason, type Action } from '../forms/form';
+import { myId } from '../records/records';
 
 export const hasRemedy = ({ remedies = [] }: Case, name: string) => remedies.some(({ kind }) => kind === name);
 
@@ -19,10 +20,12 @@ export const refer = (order: string) =>
 const withdraw = (order: string) =>
   action(t('撤回投诉', 'Withdraw the complaint'), () => just({ withdraw_complaint: { order } }));
 
-export const settleDeposit = (order: string) =>
-  primary(t('结算预付款', 'Settle the deposit'), () => just({ settle_deposit: { order } }));
+export const settleDeposit = (order: string, isRefund = false) =>
+  primary(isRefund ? t('取回余款', 'Take your refund') : t('结清余款', 'Pay out the rest'), () =>
+    just({ settle_deposit: { order } }),
+  );
 
 export const remedyActions = (found: Case): Action[] =>
   Object.entries({ 'settle-deposit': settleDeposit, 'refer-complaint': refer, 'withdraw-complaint': withdraw })
     .filter(([kind]) => hasRemedy(found, kind))
-    .map(([, make]) => make(found.order.id));
+    .map(([, make]) => make(found.order.id, found.order.buyer === myId()));

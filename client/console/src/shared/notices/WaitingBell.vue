@@ -2,7 +2,8 @@
 <script setup lang="ts">
 import { computed, onUnmounted, ref, shallowRef, watch } from 'vue';
 import { count, errorText, link, portal, revision, route, status, t } from '../../frame';
-import { loadWaiting, type Waiting } from './waiting';
+import { loadErrands, type Errand } from './errands';
+import { counted, loadWaiting, type Waiting } from './waiting';
 import WaitingList from './WaitingList.vue';
 
 // The question is costly for a node, so it follows the page's own questions, and not every block.
@@ -13,21 +14,27 @@ const root = ref<HTMLElement>();
 const button = ref<HTMLElement>();
 const open = ref(false);
 const waiting = shallowRef<Waiting>();
+const errands = shallowRef<Errand[]>([]);
+const total = computed(() => (waiting.value?.total ?? 0) + errands.value.length);
 const failure = ref('');
 let timer: ReturnType<typeof setTimeout> | undefined;
 let readHeight: string | undefined;
 
-function refreshIn(delayMs: number, onlyAfterBlocks = false) {
+function refreshIn(delayMs: number, isRoutine = false) {
   clearTimeout(timer);
   const own = setTimeout(() => void refresh(), delayMs);
   timer = own;
   async function refresh() {
     const height = status.value?.height;
-    if (!onlyAfterBlocks || (!document.hidden && height !== readHeight)) {
-      const answer = await loadWaiting().catch(errorText);
+    if (!isRoutine || !document.hidden) {
+      // The node's tasks change only with a block, but papers arrive without one.
+      const unchanged = isRoutine && height === readHeight ? waiting.value : undefined;
+      const [answer, atPortal] = await Promise.all([unchanged ?? loadWaiting().catch(errorText), loadErrands()]);
       if (timer !== own) return;
       if (typeof answer === 'string') [failure.value, readHeight] = [answer, undefined];
-      else [waiting.value, failure.value, readHeight] = [answer, '', height];
+      else [waiting.value, failure.value, readHeight] = [answer, atPortal.failure, height];
+      errands.value = atPortal.errands;
+      counted.value = total.value;
     }
     refreshIn(REFRESH_MS, true);
   }
@@ -35,7 +42,10 @@ function refreshIn(delayMs: number, onlyAfterBlocks = false) {
 
 watch(revision, () => refreshIn(AFTER_PAGE_MS), { immediate: true });
 watch(open, (isOpen) => isOpen && refreshIn(0));
-watch(route, () => (open.value = false));
+watch(route, () => {
+  open.value = false;
+  if (route.page === 'inbox') refreshIn(AFTER_PAGE_MS);
+});
 
 const listening = new AbortController();
 const { signal } = listening;
@@ -56,10 +66,10 @@ function dismiss() {
 
 const label = computed(() => {
   if (!waiting.value) return t('待办提醒', 'Your tasks');
-  const [total, urgent] = [count(waiting.value.total), count(waiting.value.urgent)];
+  const [all, urgent] = [count(total.value), count(waiting.value.urgent)];
   return waiting.value.urgent
-    ? t(`待办提醒：${total} 项，其中 ${urgent} 项紧急`, `Your tasks: ${total}, ${urgent} urgent`)
-    : t(`待办提醒：${total} 项`, `Your tasks: ${total}`);
+    ? t(`待办提醒：${all} 项，其中 ${urgent} 项紧急`, `Your tasks: ${all}, ${urgent} urgent`)
+    : t(`待办提醒：${all} 项`, `Your tasks: ${all}`);
 });
 </script>
 
@@ -69,17 +79,15 @@ const label = computed(() => {
       <svg width="20" height="20" aria-hidden="true">
         <path d="M2.5 15h15l-2-3V7.5a5.5 5.5 0 0 0-11 0V12zM8 18h4" />
       </svg>
-      <span v-if="waiting?.total" class="bell-count" :class="{ urgent: waiting.urgent }">{{
-        count(waiting.total)
-      }}</span>
+      <span v-if="total" class="bell-count" :class="{ urgent: waiting?.urgent }">{{ count(total) }}</span>
     </button>
     <div v-if="open" class="card panel">
       <p v-if="failure" role="alert">{{ failure }}</p>
-      <WaitingList v-if="waiting" :tasks="waiting.tasks" @click="open = false" />
+      <WaitingList v-if="waiting" :tasks="waiting.tasks" :errands="errands" @click="open = false" />
       <p v-else-if="!failure" class="muted" role="status">{{ t('正在读取…', 'Loading…') }}</p>
       <div class="page-head links" @click="open = false">
-        <a :href="link('desk', 'waiting')">{{ t('查看全部待办', 'See all tasks') }}</a>
-        <a v-if="portal?.email" :href="link('notices')">{{ t('邮件提醒', 'E-mail notices') }}</a>
+        <a :href="link('inbox')">{{ t('查看全部待办', 'See all tasks') }}</a>
+        <a v-if="portal?.email" :href="link('settings', 'notices')">{{ t('邮件提醒', 'E-mail notices') }}</a>
       </div>
     </div>
   </div>

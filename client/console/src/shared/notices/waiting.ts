@@ -1,4 +1,5 @@
 // What waits for the reader, with the tasks first that its silence would decide.
+import { ref } from 'vue';
 import { get, link, type TablesOf } from '../../frame';
 
 const LISTED_MAX = 6;
@@ -13,7 +14,10 @@ const DECIDED_BY_SILENCE = [
   'appeal',
   'revoked',
 ];
-const ON_DISPUTE_PAGE = ['complaint', 'complained', 'panel', 'opinion', 'ruling', 'refer'];
+export const ON_DISPUTE_PAGE = ['complaint', 'complained', 'panel', 'opinion', 'ruling', 'refer'];
+
+/** The bell's last count. An open inbox that shows another number reads again. */
+export const counted = ref<number>();
 
 interface WaitingTask {
   id: string;
@@ -37,7 +41,7 @@ export interface Waiting {
   tasks: WaitingTask[];
 }
 
-export const isUrgent = ({ kind }: { kind: string }) => DECIDED_BY_SILENCE.includes(kind);
+export const isUrgent = ({ kind }: { kind: string }) => DECIDED_BY_SILENCE.includes(kind) || kind === 'keys-replaced';
 const sum = (piles: Pile[]) => piles.reduce((total, { items }) => total + Number(items), 0);
 
 async function loadPage(kind?: string) {
@@ -66,5 +70,5 @@ export async function loadWaiting(): Promise<Waiting> {
 /** A page with the task's buttons. */
 export function waitingLink({ kind, subject }: WaitingTask): string {
   if (ON_DISPUTE_PAGE.includes(kind)) return link('dispute', subject);
-  return subject.startsWith('O-') ? link('order', subject) : link('desk', 'waiting');
+  return subject.startsWith('O-') ? link('order', subject) : link('inbox', '', { kind });
 }

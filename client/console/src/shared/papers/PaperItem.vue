@@ -47,12 +47,13 @@ const withdraw = () => withdrawPaper(paper).finally(() => (isAsked.value = false
 <template>
   <div class="paper" data-test="paper">
     <p>
-      <strong translate="no">{{ visible(paper.file) }}</strong>
+      <strong v-if="isAccount">{{ t('账户信息', 'Account details') }}</strong>
+      <strong v-else translate="no">{{ visible(paper.file) }}</strong>
       <span class="badge" :class="state[0]">{{ state[1] }}</span>
     </p>
     <p class="muted">
-      <PartyName :id="paper.sender" /><span>{{ dateTime(paper.received_ms) }}</span>
-      <span>{{ sizeText(paper.bytes) }}</span>
+      <PartyName v-if="!isAccount" :id="paper.sender" /><span>{{ dateTime(paper.received_ms) }}</span>
+      <span v-if="!isAccount">{{ sizeText(paper.bytes) }}</span>
     </p>
     <p v-if="paper.reason" translate="no">{{ visible(paper.reason) }}</p>
     <template v-if="isOwn && !isAccount">

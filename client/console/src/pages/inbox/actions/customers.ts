@@ -47,10 +47,11 @@ export function customerLink(task: Subject): string | undefined {
   if (['holding-ends', 'trial-ends', 'package-low', 'months-due', 'series-overdue'].includes(kind))
     return link('order', subject);
   if (['listing-replaced', 'listing-gone', 'renewals-barred'].includes(kind)) return link('product', subject);
-  if (kind === 'extend-right') return link('desk', 'data');
-  if (kind === 'holding-lapses') return link('desk', 'holdings');
-  if (kind === 'private-offer' || kind === 'agreed-price') return link('desk', 'offers');
-  if (kind === 'files-missing' || kind === 'hosted-files-missing') return link('asset', asset);
-  if (editionOf(task) || ['publish', 'corrected', 'undeliverable'].includes(kind)) return link('asset', asset);
+  if (kind === 'extend-right') return link('product', asset, { tab: 'sale' });
+  if (kind === 'holding-lapses') return link('purchases');
+  if (kind === 'private-offer' || kind === 'agreed-price') return link('purchases', 'offers');
+  if (kind === 'files-missing' || kind === 'hosted-files-missing') return link('product', asset, { tab: 'sale' });
+  if (editionOf(task) || ['publish', 'corrected', 'undeliverable'].includes(kind))
+    return link('product', asset, { tab: 'record' });
   return undefined;
 }

@@ -3,7 +3,6 @@
 import { computed, ref } from 'vue';
 import { count, t } from '../../frame';
 import SectorChoice from '../../shared/lists/SectorChoice.vue';
-import { kindName, type Kind } from './tasks';
 
 export interface TaskFilter {
   q: string;
@@ -12,15 +11,20 @@ export interface TaskFilter {
   late: boolean;
   order: 'asc' | 'desc';
 }
-export type KindCount = Kind & { items: string; late: string };
+export interface KindCount {
+  kind: string;
+  name: string;
+  items: string;
+  late: string;
+}
 
-const { counts } = defineProps<{ counts: KindCount[] }>();
+const { counts } = defineProps<{ counts: KindCount[]; searches: boolean }>();
 const filter = defineModel<TaskFilter>({ required: true });
 const typed = ref(filter.value.q);
 const sum = (name: 'items' | 'late') => count(counts.reduce((total, one) => total + Number(one[name]), 0));
 const kinds = computed(() => [
   { kind: '', name: t('全部', 'All'), items: sum('items') },
-  ...counts.map((one) => ({ kind: one.kind, name: kindName(one), items: count(one.items) })),
+  ...counts.map((one) => ({ kind: one.kind, name: one.name, items: count(one.items) })),
 ]);
 const change = (changes: Partial<TaskFilter>) => (filter.value = { ...filter.value, ...changes });
 const field = <Name extends keyof TaskFilter>(name: Name) =>
@@ -30,6 +34,7 @@ const [late, order] = [field('late'), field('order')];
 
 <template>
   <form
+    v-if="searches"
     class="desk-filters no-print"
     role="search"
     :aria-label="t('待办', 'Tasks')"

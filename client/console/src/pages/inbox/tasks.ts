@@ -1,6 +1,7 @@
 // Turns a row of /v1/waiting into a heading, buttons and the page of its case.
 import { duties } from 'virtual:vocabulary';
 import { assetTitle, editionText, link, partyName, recordLink, t, text, word } from '../../frame';
+import { withoutJargon } from '../../frame/prose';
 import { revocationTarget } from '../../frame/revocations';
 import { appealStop } from '../../shared/assets/appeal';
 import { closeMeter } from '../../shared/calls/meters';
@@ -10,7 +11,9 @@ import type { Action } from '../../shared/forms/form';
 import * as decisions from '../../shared/governance/decisions';
 import { vote } from '../../shared/governance/votes';
 import { approve, refuse } from '../../shared/listings/actions';
+import { ON_DISPUTE_PAGE } from '../../shared/notices/waiting';
 import { accept, cancel, complain, deliver, settle } from '../../shared/orders/actions';
+import { loadRecord, myId, type Negotiation, type Order } from '../../shared/records/records';
 import { ANSWER_FORM } from '../../shared/records/statements';
 import { answerRequest, CONSENT_FORM } from '../../shared/reviews/file-requests';
 import { attest } from '../../shared/statements/statement';
@@ -44,22 +47,26 @@ export interface Task extends Kind {
   command: string;
 }
 
-const DISPUTE_KINDS = ['complaint', 'complained', 'panel', 'opinion', 'ruling', 'refer'];
-
-export const kindName = ({ kind, kind_zh = '' }: Kind) => t(kind_zh, duties.get(kind)?.name ?? kind);
+export const kindName = ({ kind, kind_zh = '' }: Kind) => withoutJargon(t(kind_zh, duties.get(kind)?.name ?? kind));
 /** Empty for a kind that a newer node has added. */
-export const kindSentence = (kind: string) => text(duties.get(kind)?.sentence);
+export const kindSentence = (kind: string) => withoutJargon(text(duties.get(kind)?.sentence));
 
 /** Only the command carries a task's details, such as the kind of review. */
 export const flagOf = ({ command }: Task, name: string) => new RegExp(`--${name} (\\S+)`).exec(command)?.[1] ?? '';
 const formOf = ({ command }: Task) => /^sanquan attest ([a-z0-9-]+)/.exec(command)?.[1];
 
-export const isDispute = ({ kind }: Task) => DISPUTE_KINDS.includes(kind);
+export const isDispute = ({ kind }: Task) => ON_DISPUTE_PAGE.includes(kind);
 /** A request to an exchange or a bank, whose buttons depend on what it asks. */
 export const isRequest = (task: Task) => formOf(task) === ANSWER_FORM;
 export const isFileRequest = (task: Task) => formOf(task) === CONSENT_FORM;
 
-export function taskActions(task: Task): Action[] {
+/** For the few kinds that both sides of a trade get, and that differ between them. */
+export async function loadIsBuyer({ kind, subject }: Task): Promise<boolean> {
+  if (kind === 'negotiate') return (await loadRecord<Negotiation>(`negotiation/${subject}`)).consumer === myId();
+  return kind === 'settle-deposit' && (await loadRecord<Order>(`order/${subject}`)).buyer === myId();
+}
+
+export function taskActions(task: Task, isBuyer = false): Action[] {
   const { kind, subject } = task;
   const flag = (name: string) => flagOf(task, name);
   // Nobody should decide a dispute without its page.
@@ -79,7 +86,7 @@ export function taskActions(task: Task): Action[] {
     accept: () => [accept(subject), complain(subject)],
     complaint: () => decideComplaint(subject),
     refer: () => [refer(subject)],
-    'settle-deposit': () => [settleDeposit(subject)],
+    'settle-deposit': () => [settleDeposit(subject, isBuyer)],
     'deposit-ends': () => [complain(subject)],
     revoked: () => [appealStop(subject)],
     'close-meter': () => [closeMeter(subject)],
@@ -103,7 +110,7 @@ export function taskActions(task: Task): Action[] {
   return actions[kind]?.() ?? [];
 }
 
-const titleOf = (task: Task) => text({ zh: task.title_zh, en: task.title });
+const titleOf = (task: Task) => withoutJargon(text({ zh: task.title_zh, en: task.title }));
 
 /** `isName` marks what a user wrote. */
 export function taskHeading(task: Task): { words: string; isName: boolean } {
@@ -121,35 +128,37 @@ export function taskDetail(task: Task): string {
   if (task.kind === 'given-away') return partyName(task.subject);
   if (task.kind === 'review') return word(flagOf(task, 'kind'));
   if (editionOf(task)) return editionText(editionOf(task)).replace(/^e/, 'E');
-  return task.asset ? titleOf(task) : '';
+  // The node names a single stage, while the product's page signs several at once.
+  return task.asset && task.kind !== 'step' ? titleOf(task) : '';
 }
 
 /** The page that shows a stop, whose name is a record's key or holds an asset's code. */
 function stopLink(stop: string): string {
   const [kind, code] = stop.split('/');
   if (kind === 'revocation') return recordLink(revocationTarget(stop));
-  return ['statement', 'listing', 'organisation'].includes(kind) ? recordLink(stop) : link('asset', code);
+  return ['statement', 'listing', 'organisation'].includes(kind) ? recordLink(stop) : recordLink(`asset/${code}`);
 }
 
-export function taskLink(task: Task): string | undefined {
+export function taskLink(task: Task, isBuyer = false): string | undefined {
   const { kind, subject, command } = task;
   if (isDispute(task)) return link('dispute', subject);
   const special = customerLink(task) ?? keyLink(kind, subject) ?? custodyLink(kind, subject);
   if (special) return special;
   if (['confirm-copy', 'release-key', 'check-copy', 'settle-deposit', 'deposit-ends'].includes(kind))
     return link('order', subject);
-  if (kind === 'claim-meter' || kind === 'close-meter') return link('desk', 'statement');
+  if (kind === 'claim-meter' || kind === 'close-meter') return link('finance', 'statement');
   if (kind === 'copied' || kind === 'given-away') return link('trace', command.split(' ')[2]);
   if (kind === 'referral' && !subject.startsWith('ST-')) return link('alert', subject);
-  if (kind === 'step') return link('sell', subject);
+  if (kind === 'step') return link('product', subject, { tab: 'sale' });
   if (kind === 'vote') return link('proposal', subject);
   if (kind === 'confirm') return recordLink(`organisation/${subject}`);
-  if (kind === 'negotiate' || kind === 'listing-ends') return link('desk', 'offers');
-  if (kind === 'grant-ends') return link('desk', 'licences');
+  if (kind === 'negotiate') return link(isBuyer ? 'purchases' : 'products', 'offers');
+  if (kind === 'listing-ends') return link('product', subject);
+  if (kind === 'grant-ends') return link('purchases', 'licences');
   if (['decide-stop', 'judge-answer', 'ratify', 'revoked'].includes(kind)) return stopLink(subject);
   if (subject.startsWith('ST-')) return recordLink(`statement/${subject}`);
   const table =
     / --(?:of )?(order|listing|tender)[ /]/.exec(command)?.[1] ?? /^sanquan (agreement) /.exec(command)?.[1];
   const key = table ? `${table}/${subject}` : /record show (\S+)/.exec(command)?.[1];
-  return key ? recordLink(key) : task.asset && link('asset', task.asset);
+  return key ? recordLink(key) : task.asset && recordLink(`asset/${task.asset}`);
 }

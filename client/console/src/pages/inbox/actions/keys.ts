@@ -20,6 +20,6 @@ export const keyLink = (kind: string, subject: string): string | undefined =>
   ({
     'keys-replaced': recordLink(`draft/${subject}`),
     'keys-contested': recordLink(`draft/${subject}`),
-    'ended-with-key': link('team'),
-    'payout-held': link('money'),
+    'ended-with-key': link('settings', 'team'),
+    'payout-held': link('finance'),
   })[kind];

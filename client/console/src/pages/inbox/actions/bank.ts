@@ -1,4 +1,4 @@
-// The tasks of a custody account: where each is done, and the few that the desk does itself.
+// The tasks of a custody account: where each is done, and the few that the inbox does itself.
 import { link } from '../../../frame';
 import { judgePayout, settleDebt } from '../../../shared/accounts/custody';
 import { appealStop } from '../../../shared/assets/appeal';
@@ -14,13 +14,13 @@ export function custodyLink(kind: string, subject: string): string | undefined {
   return {
     'bank-lines': tab('waiting'),
     'inherited-lines': link('bank', 'waiting'),
-    'bank-debt': link('money'),
+    'bank-debt': link('finance'),
     'file-payouts': tab('payouts'),
     'confirm-payouts': tab('statement'),
     'sign-day': tab('days'),
     'payout-overdue': link('bank', 'payouts'),
-    'account-change': link('money'),
-    'payout-failed': link('money'),
-    'credit-corrected': link('money'),
+    'account-change': link('finance'),
+    'payout-failed': link('finance'),
+    'credit-corrected': link('finance'),
   }[kind];
 }

@@ -2,9 +2,12 @@
 <script setup lang="ts">
 import { computed } from 'vue';
 import { dateTime, hasPassed, link, money, PartyName, relative, t, useLoad, visible } from '../../frame';
+import { applicationLink } from '../../shared/accounts/application';
+import { loadApplications } from '../../shared/accounts/open-applications';
 import DisputeSummary from '../../shared/disputes/DisputeSummary.vue';
 import ActionButtons from '../../shared/forms/ActionButtons.vue';
 import ListingChecks from '../../shared/listings/ListingChecks.vue';
+import DraftTitle from '../../shared/notices/DraftTitle.vue';
 import { loadStatement } from '../../shared/records/statements';
 import RequestWords from '../../shared/reviews/RequestWords.vue';
 import GroupTask from './GroupTask.vue';
@@ -13,6 +16,7 @@ import {
   isFileRequest,
   kindName,
   kindSentence,
+  loadIsBuyer,
   taskActions,
   taskDetail,
   taskHeading,
@@ -23,6 +27,13 @@ import {
 const { task } = defineProps<{ task: Task }>();
 const heading = computed(() => taskHeading(task));
 const question = useLoad(async () => (task.subject.startsWith('ST-') ? await loadStatement(task.subject) : undefined));
+// Where an exchange admitted an applicant first, the authority's task brings the papers with it.
+const filed = useLoad(async () =>
+  (task.kind === 'confirm' ? await loadApplications() : []).find(
+    ({ purpose, application }) => purpose === 'join' && application.organisation.id === task.subject,
+  ),
+);
+const isBuyer = useLoad(() => loadIsBuyer(task));
 const linkLabel = computed(() => {
   if (task.kind === 'step') return t('继续办理', 'Take the next step');
   return task.kind === 'negotiate' ? t('前往答复', 'Answer') : t('详情', 'Details');
@@ -33,7 +44,10 @@ const linkLabel = computed(() => {
   <div class="about">
     <GroupTask v-if="task.kind === 'vote' || task.kind === 'ratify'" :kind="task.kind" :subject="task.subject" />
     <template v-else>
-      <h2 :translate="heading.isName ? 'no' : undefined">{{ heading.words }}</h2>
+      <h2 v-if="task.kind === 'sign'">
+        <DraftTitle :id="task.subject">{{ kindName(task) }}</DraftTitle>
+      </h2>
+      <h2 v-else :translate="heading.isName ? 'no' : undefined">{{ heading.words }}</h2>
       <RequestWords v-if="isFileRequest(task) && question.data" :request="question.data" />
       <p v-else>{{ kindSentence(task.kind) || (task.sentence_zh ?? task.sentence) }}</p>
     </template>
@@ -59,28 +73,19 @@ const linkLabel = computed(() => {
   </div>
   <div class="doing">
     <strong v-if="task.amount" class="desk-price">{{ money(task.amount, task.currency) }}</strong>
-    <ActionButtons :actions="taskActions(task)">
-      <a v-if="taskLink(task) && !isDispute(task)" :href="taskLink(task)">{{ linkLabel }}</a>
-      <a v-if="task.kind === 'approve'" :href="link('asset', task.asset)">{{ t('查看数据', 'See the data') }}</a>
+    <ActionButtons v-if="isBuyer.data !== undefined || isBuyer.error" :actions="taskActions(task, isBuyer.data)">
+      <a v-if="taskLink(task) && !isDispute(task)" :href="taskLink(task, isBuyer.data)">{{ linkLabel }}</a>
+      <a v-if="task.kind === 'approve'" :href="link('product', task.asset, { tab: 'record' })">{{
+        t('查看数据', 'See the data')
+      }}</a>
+      <a v-if="filed.data" :href="applicationLink(filed.data.application)">{{
+        t('查看申请材料', 'See the application')
+      }}</a>
     </ActionButtons>
   </div>
 </template>
 
 <style scoped>
-.about {
-  flex: 1 1 22em;
-  min-width: 0;
-}
-.about :deep(h2) {
-  margin: 0;
-  font-size: 1rem;
-}
-.about > p {
-  margin: 2px 0 0;
-}
-.about > .notice {
-  margin-top: 10px;
-}
 .doing {
   display: flex;
   flex-wrap: wrap;

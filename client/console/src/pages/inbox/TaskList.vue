@@ -1,30 +1,64 @@
 <!-- What waits for the signed-in organisation. The node searches, counts and pages, so no task is out of reach. -->
 <script setup lang="ts">
 import { computed, ref, watch } from 'vue';
-import { count, hasRules4, language, me, t, type TablesOf } from '../../frame';
-import ApplicationList from '../../shared/accounts/ApplicationList.vue';
-import OfficeWork from '../../shared/accounts/OfficeWork.vue';
+import { count, language, NoticeBar, route, t, useLoad, type TablesOf } from '../../frame';
 import RequestTask from '../../shared/accounts/RequestTask.vue';
 import ActionButtons from '../../shared/forms/ActionButtons.vue';
 import PagedList from '../../shared/lists/PagedList.vue';
 import { usePages } from '../../shared/lists/paging';
+import { errandTitle, errandWords, isErrand, loadErrands } from '../../shared/notices/errands';
+import { counted } from '../../shared/notices/waiting';
 import { bulkActions, isForBulk } from './actions/bulk';
-import TariffCard from './TariffCard.vue';
+import ErrandRow from './ErrandRow.vue';
 import TaskFilters, { type KindCount, type TaskFilter } from './TaskFilters.vue';
 import TaskRow from './TaskRow.vue';
-import { isRequest, taskHeading, type Task } from './tasks';
+import { isRequest, kindName, taskHeading, type Kind, type Task } from './tasks';
 
 const PAGE_TASKS = 50;
-const filter = ref<TaskFilter>({ q: '', kind: '', sector: '', late: false, order: 'asc' });
+/** So few tasks need no search. */
+const FEW_TASKS = 5;
+const addressed = (): TaskFilter => ({ q: '', kind: route.query.kind ?? '', sector: '', late: false, order: 'asc' });
+const filter = ref(addressed());
+watch(
+  () => route.query,
+  () => (filter.value = addressed()),
+);
+const isErrandKind = computed(() => isErrand(filter.value.kind));
 const tasks = usePages(
   '/v1/waiting',
-  () => ({ ...filter.value, lang: language.value }),
-  (answer: TablesOf<[Task, KindCount]>) => answer.tables[0].rows,
+  () => ({ ...filter.value, kind: isErrandKind.value ? '' : filter.value.kind, lang: language.value }),
+  (answer: TablesOf<[Task, Kind & Omit<KindCount, 'name'>]>) => answer.tables[0].rows,
   PAGE_TASKS,
 );
-const counts = computed(() => tasks.load.data?.answer?.tables[1].rows ?? []);
+const atPortal = useLoad(loadErrands);
+// An errand has neither a sector nor a deadline.
+const matching = computed(() => {
+  const { q, sector, late } = filter.value;
+  const all = sector || late ? [] : (atPortal.data?.errands ?? []);
+  return all.filter((one) => `${errandTitle(one)} ${one.party}`.toLowerCase().includes(q.toLowerCase()));
+});
+const errands = computed(() =>
+  tasks.cursors.length ? [] : matching.value.filter(({ kind }) => ['', kind].includes(filter.value.kind)),
+);
+const counts = computed((): KindCount[] => [
+  ...[...new Set(matching.value.map(({ kind }) => kind))].map((kind) => ({
+    kind,
+    name: errandWords(kind).name,
+    items: String(matching.value.filter((one) => one.kind === kind).length),
+    late: '0',
+  })),
+  ...(tasks.load.data?.answer?.tables[1].rows ?? []).map((one) => ({ ...one, name: kindName(one) })),
+]);
+const total = computed(() => counts.value.reduce((sum, { items }) => sum + Number(items), 0));
+const wasLong = ref(false);
+watch(total, (number) => (wasLong.value ||= number > FEW_TASKS));
+const showsTasks = computed(
+  () => !isErrandKind.value && Boolean(!errands.value.length || tasks.items.length || tasks.load.error),
+);
 const isNarrowed = computed(() => Boolean(filter.value.q || filter.value.sector || filter.value.late));
 const empty = computed(() => {
+  if (!atPortal.data) return t('正在读取…', 'Loading…');
+  if (atPortal.data.failure) return t('账本上没有待办事项。', 'Nothing waits on the ledger.');
   if (isNarrowed.value) return t('没有符合条件的待办事项。', 'No task matches.');
   return t('暂无待办事项。', 'Nothing is waiting for you.');
 });
@@ -44,16 +78,40 @@ watch(
   (page) => {
     if (!page || page.items.length) return;
     if (tasks.cursors.length) tasks.cursors = [];
-    else if (filter.value.kind) filter.value = { ...filter.value, kind: '' };
+    else if (filter.value.kind && !isErrandKind.value) filter.value = { ...filter.value, kind: '' };
   },
 );
+watch(errands, ({ length }) => {
+  if (!length && isErrandKind.value) filter.value = { ...filter.value, kind: '' };
+});
+watch(counted, (number) => {
+  if (number !== total.value && !isNarrowed.value) void Promise.all([tasks.load.reload(), atPortal.reload()]);
+});
 </script>
 
 <template>
   <div class="stack">
-    <ApplicationList />
-    <TaskFilters v-if="counts.length || isNarrowed" v-model="filter" :counts="counts" />
-    <div class="card tasks" :aria-busy="tasks.load.loading">
+    <NoticeBar
+      v-if="atPortal.data?.failure"
+      kind="bad"
+      :title="t('未能读取门户上的申请和材料', 'The portal’s applications and papers could not be read')"
+      >{{ atPortal.data.failure }}</NoticeBar
+    >
+    <TaskFilters
+      v-if="counts.length || isNarrowed"
+      v-model="filter"
+      :key="route.query.kind"
+      :counts="counts"
+      :searches="wasLong"
+    />
+    <div v-if="errands.length" class="card tasks" data-test="applications">
+      <ul>
+        <li v-for="errand in errands" :key="errand.id" data-test="task">
+          <div class="task"><ErrandRow :errand="errand" /></div>
+        </li>
+      </ul>
+    </div>
+    <div v-if="showsTasks" class="card tasks" :aria-busy="tasks.load.loading">
       <PagedList :of="tasks" :empty="empty">
         <div v-if="selectable.length" class="bulk no-print">
           <label><input v-model="isAllTicked" type="checkbox" /> {{ t('全选本页', 'Select this page') }}</label>
@@ -77,8 +135,6 @@ watch(
         </ul>
       </PagedList>
     </div>
-    <OfficeWork />
-    <TariffCard v-if="hasRules4() && me?.roles.includes('exchange')" />
   </div>
 </template>
 
@@ -135,5 +191,19 @@ li + li {
   align-items: start;
   gap: 8px 24px;
   min-width: 0;
+}
+.task > :deep(.about) {
+  flex: 1 1 22em;
+  min-width: 0;
+}
+.task > :deep(.about h2) {
+  margin: 0;
+  font-size: 1rem;
+}
+.task > :deep(.about > p) {
+  margin: 2px 0 0;
+}
+.task > :deep(.about > .notice) {
+  margin-top: 10px;
 }
 </style>
