@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Writes the table of weights in docs/integrate/http.md from the rows of ledger/model/operations.def.
+"""Writes the table of weights in docs/reference/api.md from the rows of ledger/model/operations.def.
 
 Usage: scripts/make_weights_doc.py [--root DIR] [--check]   (--check: compare only, red when they differ)
 """
@@ -11,7 +11,7 @@ from gate_lib import finish, parse_root, read
 
 ROWS = "ledger/model/operations.def"
 COUNTERS = "ledger/model/weight.cc"
-TARGET = "docs/integrate/http.md"
+TARGET = "docs/reference/api.md"
 BEGIN, END = "<!-- weights -->\n", "<!-- /weights -->"
 ROW = re.compile(r'^SANQUAN_OPERATION\(\w+,\s*(\w+),\s*"[^"]+",\s*\d+,\s*\w+,\s*(\d+),'
                  r"\s*(kNoSurcharge|plus\(\d+, \w+\)(?:\s*\+\s*plus\(\d+, \w+\))*),", re.MULTILINE)

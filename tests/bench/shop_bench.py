@@ -22,7 +22,7 @@ from network import Network, expect, wait_for
 VISITOR = pathlib.Path(__file__).resolve().parents[2] / "client" / "console" / "tests" / "first-page.mjs"
 # Only an office has the quotas to register a large catalogue in one day.
 SELLER = BANK
-# As many as the weight of one transaction allows (docs/integrate/http.md).
+# As many as the weight of one transaction allows (docs/reference/api.md).
 BATCH = 187
 BATCHES = {"register_asset": 1_000, "certify_asset": 1_000, "record_review": 1_000, "license_asset": 1_000, "make_statement": 90}
 IDLE_SECONDS = 2

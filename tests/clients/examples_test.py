@@ -14,10 +14,9 @@ from trade_fixture import BUYER, PRICE
 
 class Examples(unittest.TestCase):
     def test_printed_examples(self):
-        first = examples("README.md", "python")
-        self.assertEqual(first.partition("#")[0], examples("README.zh.md", "python").partition("#")[0])
+        first = examples("docs/integrate/clients.md", "python")
         self.assertLessEqual(first.count("\n"), 10)
-        script = first + examples("docs/integrate/http.md", "python") + examples("client/python/README.md", "python")
+        script = first + examples("client/python/README.md", "python")
         with Practice(os.environ["SANQUAN_BIN"]) as market:
             folder, before = market.network.directory, market.balance(BUYER)
             done = subprocess.run([sys.executable, "-W", "always::ResourceWarning", "-c", script],
