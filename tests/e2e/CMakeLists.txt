@@ -50,6 +50,7 @@ sanquan_cases(thorough 2
   kill_loop killed_trade lost_history lost_logs machine_lost plan_on_several_machines power_cut power_cut_in_catch_up
   pruned_rejoin pruning quorum_lost
   sealed_kills serve_call_package serve_calls serve_licences serve_limits serve_without_ledger snapshot_after_epochs split_in_half
+  manual_audit_node manual_custody manual_forms manual_sql
   guide_leaves_nothing plan_with_services split_off_one torn_and_flipped two_archives vote_key_behind_program zeroed_sectors)
 
 # Every guide with commands is a test. Installing has its own tests.
@@ -64,7 +65,7 @@ foreach(page ${pages} operate/host.md operate/sm-suite.md reference/buying.md re
     string(MAKE_C_IDENTIFIER ${test} test)
     add_test(NAME ${test} COMMAND python3 ${CMAKE_CURRENT_SOURCE_DIR}/guide.py ${CMAKE_RUNTIME_OUTPUT_DIRECTORY} ${page})
     set_tests_properties(${test} PROPERTIES LABELS e2e TIMEOUT 300 ENVIRONMENT "${SANQUAN_PYTHON_CACHE}")
-    if(NOT test MATCHES "^guide_(start_.*|trade_(buy|sell|subscribe|deliver|sealed_delivery|sell_an_api|inspect|catalogue)|supervise_(reports|bank|policy)|integrate_http)$")
+    if(NOT test MATCHES "^guide_(start_.*|trade_(buy|sell|subscribe|deliver|sealed_delivery|sell_an_api|inspect|catalogue)|supervise_(reports|cases|bank|policy)|integrate_http)$")
       sanquan_thorough(${test})
     endif()
   endif()
