@@ -72,7 +72,7 @@ struct Inspection {
 Result<Inspection> inspect_file(const std::filesystem::path& file, const Language& language = {});
 Inspection inspect_bytes(std::string_view bytes, const Language& language = {});
 
-// What `sanquan inspect --json` prints; docs/trade/inspect.md lists the members.
+// What `sanquan inspect --json` prints; docs/reference/inspection.md lists the members.
 boost::json::object to_json(const Inspection& inspection);
 Result<Inspection> inspection_from_json(const boost::json::value& json);
 
