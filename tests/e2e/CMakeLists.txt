@@ -56,7 +56,7 @@ sanquan_cases(thorough 2
 # Every guide with commands is a test. Installing has its own tests.
 set(docs ${PROJECT_SOURCE_DIR}/docs)
 file(GLOB pages CONFIGURE_DEPENDS RELATIVE ${docs} ${docs}/start/*.md ${docs}/trade/*.md ${docs}/supervise/*.md ${docs}/integrate/*.md)
-list(REMOVE_ITEM pages start/install.md trade/console.md)
+list(REMOVE_ITEM pages start/install.md)
 foreach(page ${pages} operate/host.md operate/sm-suite.md reference/buying.md reference/practice.md)
   set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${docs}/${page})
   file(STRINGS ${docs}/${page} commands REGEX "^ *```sh$" ENCODING UTF-8)
@@ -65,7 +65,7 @@ foreach(page ${pages} operate/host.md operate/sm-suite.md reference/buying.md re
     string(MAKE_C_IDENTIFIER ${test} test)
     add_test(NAME ${test} COMMAND python3 ${CMAKE_CURRENT_SOURCE_DIR}/guide.py ${CMAKE_RUNTIME_OUTPUT_DIRECTORY} ${page})
     set_tests_properties(${test} PROPERTIES LABELS e2e TIMEOUT 300 ENVIRONMENT "${SANQUAN_PYTHON_CACHE}")
-    if(NOT test MATCHES "^guide_(start_.*|trade_(buy|sell|subscribe|deliver|sealed_delivery|sell_an_api|inspect|catalogue)|supervise_(reports|cases|bank|policy)|integrate_http)$")
+    if(NOT test MATCHES "^guide_(start_.*|trade_(buy|sell|provenance|call_an_api|subscribe|deliver|sealed_delivery|sell_an_api|inspect|catalogue)|supervise_(reports|cases|bank|policy)|integrate_http)$")
       sanquan_thorough(${test})
     endif()
   endif()
