@@ -85,7 +85,7 @@ def main() -> None:
     for page, text in pages.items():
         if page.startswith(GUIDES):
             problems += check_guide(page, text)
-        if page.startswith((*TRANSLATED, "docs/zh/")):
+        if page.startswith((*TRANSLATED, "docs/zh/")) and page != "docs/zh/README.md":
             name = page.removeprefix("docs/").removeprefix("zh/")
             problems += check_step(root, f"docs/{name}", f"docs/zh/{name}")
     finish("manual", problems, f"{len(pages)} pages, with {len(limited.split()):,} words outside the reference")

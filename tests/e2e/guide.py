@@ -24,8 +24,6 @@ OWNER = "SANQUAN_GUIDE_FOLDER"
 CONSOLE_PORT = "7380"
 EXAMPLE_PORTS = (CONSOLE_PORT, "7390", "8080", "8443")
 PRACTICE = re.compile(r"^([ \t]*sanquan practice)(?![ \t]+(?:stop|offices)\b)((?:\\\n|[^\n#;|&])*)", re.MULTILINE)
-# A reader agrees to the match of a title at a terminal, which a script lacks.
-BUY_BY_TITLE = re.compile(r"^[ \t]*sanquan buy(?= ['\u4e00-\u9fff])", re.MULTILINE)
 
 
 def on_free_ports(script):
@@ -80,7 +78,7 @@ def _play(bin_dir, name, script):
         environment = {**os.environ, "PATH": f"{pathlib.Path(bin_dir).resolve()}:{os.environ['PATH']}", "LC_ALL": "C.UTF-8",
                        "SOURCES": str(DOCS.parent), "no_proxy": "127.0.0.1", OWNER: folder}
         environment.pop("SANQUAN_PROFILE", None)
-        typed = as_reader(BUY_BY_TITLE.sub(r"\g<0> --yes", script))
+        typed = as_reader(script)
         try:
             code = subprocess.run(["bash", "-euxo", "pipefail", "-c", typed], cwd=folder, env=environment,
                                   stdin=subprocess.DEVNULL, stdout=output, stderr=errors, timeout=150, check=False).returncode

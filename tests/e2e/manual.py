@@ -11,6 +11,8 @@ import textwrap
 DOCS = pathlib.Path(__file__).resolve().parents[2] / "docs"
 # One pattern for both, so that a comment inside a block is never taken for a heading.
 _BLOCK_OR_HEADING = re.compile(r"^ *```(?P<language>\w*)\n(?P<code>(?s:.*?))^ *```$|^(?P<level>#+) (?P<title>.*)$", re.MULTILINE)
+# A reader agrees to the match of a title at a terminal, which a script lacks.
+_BUY_BY_TITLE = re.compile(r"^[ \t]*sanquan buy(?= ['\u4e00-\u9fff])", re.MULTILINE)
 
 
 def section(page, heading):
@@ -41,4 +43,5 @@ def block(page, heading, language="sh"):
 
 def as_reader(script):
     """A bash script for a reader who answers every question with yes, and whose background jobs end with the shell."""
+    script = _BUY_BY_TITLE.sub(r"\g<0> --yes", script)
     return f"exec < <(yes 2> /dev/null)\ntrap 'kill $(jobs -p) 2> /dev/null || true' EXIT\n{script}"
