@@ -45,8 +45,11 @@ export const entries = computed(() => entriesFor(me.value?.roles, hasRules4() ? 
 
 /** Buyers, sellers and offices share the pages of products and orders, so these stay under the entry that led there. */
 const SHARED_PAGES = ['product', 'order', 'dispute', 'record'];
-export const markedPage = computed<string>((before = 'shop') => {
-  if (route.page === 'order' && before === 'shop') return 'purchases';
-  return SHARED_PAGES.includes(route.page) ? before : route.page;
+const entryOf = (page: string) => entries.value.find(({ pages }) => pages.includes(page));
+export const markedPage = computed<string>((before = '') => {
+  if (!SHARED_PAGES.includes(route.page)) return route.page;
+  if (route.page === 'product' && ['sale', 'customers'].includes(route.query.tab)) return 'products';
+  if (before !== 'shop' && entryOf(before)) return before;
+  return route.page === 'order' ? 'purchases' : 'shop';
 });
-export const markedEntry = computed(() => entries.value.find(({ pages }) => pages.includes(markedPage.value)));
+export const markedEntry = computed(() => entryOf(markedPage.value));

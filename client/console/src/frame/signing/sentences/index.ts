@@ -40,7 +40,7 @@ export interface Meaning {
 type Signed = Pick<decoded.TransactionBody, 'sender' | 'cosigners' | 'operations'>;
 
 /** "Lake Weather will sell …", with the deeds that it sums. */
-async function clauseOf(actor: string, operations: decoded.Operation[], outer: Reading) {
+export async function clauseOf(actor: string, operations: decoded.Operation[], outer: Reading) {
   const read = outer.within(actor, operations);
   const drafted = await deedsOf(operations, read);
   const who = actor === me.value?.id ? t('贵方', 'you') : await read.name(actor);

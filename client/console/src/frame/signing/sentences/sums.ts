@@ -42,7 +42,7 @@ const PHRASES: { [Name in Exclude<keyof Operations, CountedByName>]: Phrase<Oper
   trade_ownership: (n) => t(`办理 ${n} 笔所有权转让`, `conclude ${n} sales of ownership`),
   refund_order: (n) => t(`办理 ${n} 笔退款`, `make ${n} refunds`),
   host_asset: (n) =>
-    t(`委托托管 ${n} 项资产，托管方可读取其文件`, `let a host read and deliver the files of ${n} assets`),
+    t(`委托代存 ${n} 项资产，代存方可读取其文件`, `let a host read and deliver the files of ${n} assets`),
   sign_draft: (n) => t(`同意 ${n} 份草案`, `agree to ${n} drafts`),
   book_line(n, { meaning, amendment }) {
     const kind = lineKindName(meaning?.kind);
