@@ -178,3 +178,12 @@ test('the page of an API shows its parameters to a member, and only harmless exa
   await visit(page, `#/product/${offer}`);
   await routes.getByText(`${offer} trips --header 'Content-Type: text/csv' --data @FILE --as`).waitFor();
 });
+
+test('under a franchise, a sole owner is led to the platform instead of its own sale', async () => {
+  const asset = await stage.play('asset', [sellerId]);
+  await stage.play('franchise', ['S01', 'X-PLATFORM-COMPANY']);
+  await seller.visit(`product/${asset}`);
+  await seller.act('Choose who sells', { "Owners' share": '60' });
+  const [{ grant }] = (await stage.play('get', [`/v1/rights?asset=${asset}`, sellerId])).grants;
+  assert.equal(grant.holder, 'X-PLATFORM-COMPANY');
+});

@@ -29,18 +29,24 @@ export interface SaleState {
   name: 'review' | 'on-sale' | 'to-do';
   title: string;
   tone: 'info' | 'good' | 'warn' | 'bad';
-  /** What blocks the sale, what the reader must do, or what it waits for. */
+  /** What blocks the sale and what the reader can do, or else what it waits for. */
   steps: Step[];
 }
 
 export function saleState(way: Way): SaleState {
-  const blocked = way.steps.filter(({ state }) => state === 'blocked');
-  if (blocked.length)
-    return { name: 'to-do', title: t('待办：排除出售障碍', 'To do: clear an obstacle'), tone: 'bad', steps: blocked };
-  if (way.on_sale) return { name: 'on-sale', title: t('在售', 'On sale'), tone: 'good', steps: [] };
   // The node knows only whether an address is published. The card Delivery tries it.
   const due = way.steps.filter(({ state, step }) => ['ready', 'waiting'].includes(state) && step !== 'serve');
   const earlier = due.filter((step) => !isPartOfListing(way, step));
+  // Raw public data cannot be delivered, and the steps that mend this must stay in view.
+  const blocked = way.steps.filter(({ state, step }) => state === 'blocked' && step !== 'serve');
+  if (blocked.length)
+    return {
+      name: 'to-do',
+      title: t('待办：排除出售障碍', 'To do: clear an obstacle'),
+      tone: 'bad',
+      steps: [...blocked, ...earlier.filter(isMyTurn)],
+    };
+  if (way.on_sale) return { name: 'on-sale', title: t('在售', 'On sale'), tone: 'good', steps: [] };
   const steps = earlier.length ? earlier : due.slice(0, 1);
   const mine = steps.filter(isMyTurn);
   if (!mine.length) return { name: 'review', title: t('审核中', 'In review'), tone: 'info', steps };

@@ -33,6 +33,7 @@ const { progress } = defineProps<{ progress: Progress }>();
 const way = computed(() => progress.way);
 const plan = computed(() => progress.plan);
 const state = computed(() => saleState(way.value));
+const undeliverable = computed(() => way.value.steps.find((one) => one.step === 'serve' && one.state === 'blocked'));
 const moves = computed(() => [...listingMoves(progress), ...urgingMoves(progress)]);
 /** The long form, with a split and an end of the seller's own choice. */
 const ownListing = computed(() => {
@@ -78,15 +79,18 @@ const beats = computed(() =>
           <PartyName v-if="state.name === 'review' && step.by.length === 1" :id="step.by[0]" />
         </p>
         <FormLinks v-if="step.step === 'statement'" :would-pass="step.refusal?.would_pass ?? []" />
-        <template v-else-if="isMyTurn(step) && !isPartOfListing(way, step)">
+        <template v-else-if="!isPartOfListing(way, step)">
           <ActionButtons v-if="stepActions(progress, step).length" :actions="stepActions(progress, step)" />
-          <details v-else>
+          <details v-else-if="isMyTurn(step)">
             <summary>{{ t('供管理员参考', 'For your administrator') }}</summary>
             <code>{{ step.command }}</code>
           </details>
         </template>
       </div>
       <StopList v-if="state.tone === 'bad'" :stops="progress.entry.stops" />
+    </NoticeBar>
+    <NoticeBar v-if="undeliverable" kind="warn" :title="t('该文件目前不能交付', 'This file cannot be delivered now')">
+      {{ sentenceOf(undeliverable) }}
     </NoticeBar>
     <CopyNotice :code="way.code" :copy="progress.entry.copy" />
     <OfficerNotice :code="way.code" :officer="progress.entry.officer_must_sign" />

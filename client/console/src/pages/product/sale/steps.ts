@@ -74,6 +74,9 @@ function grantActions({ entry, way, plan }: Progress): Action[] {
 export function stepActions(progress: Progress, step: Step): Action[] {
   const { entry, grant } = progress;
   const { record_review: reviewed, change_listing: change, change_edition: edition } = step.operation ?? {};
+  // The node assumes a term that a franchise near its end cannot cover, but the owners can grant a shorter one.
+  if (step.step === 'grant' && step.state === 'blocked' && step.by.includes(myId()) && progress.way.seller !== myId())
+    return grantActions(progress);
   if (!isMyTurn(step) && !lacksOnlyStatements(progress, step)) return [];
   if (reviewed) return [review(entry.code, reviewed.kind, reviewed.sector)];
   switch (step.step) {
