@@ -54,7 +54,9 @@ def chinese_messages(bin_dir):
             explained("network plan --check plan.toml", "plan.toml:")
         for command, words in OFFLINE.items():
             explained(command, words)
+        advised = re.search(r"下一步：sanquan ([a-z ]+)", run("sanquan --profile net --lang zh asset list", refused="下一步"))
         run("sanquan network start --dir net")
+        run(f"sanquan --profile net {advised[1]}")
         for command, words in ONLINE.items():
             explained(command, words)
         answer = json.loads(run("sanquan --profile net --lang zh --json report alerts --as data-exchange || true"))

@@ -29,6 +29,20 @@ cat sold
 pids=$(cat net/practice/*.pid net/nodes/*/node.pid)
 sanquan practice stop
 ended $pids
+refuses 'sanquan practice' sanquan waiting --as lake-ferry
+
+sanquan practice --company hill-tea > first &
+sanquan practice --company hill-rice > second
+wait $!
+says 'hill-rice.*hill-tea' sanquan practice
+echo snow > snow.csv
+preview() { sanquan --lang zh sell snow.csv --sector 旅游 --price 5.00:CNY --dry-run --as lake-weather --term "$1"; }
+says '期限 90 天' preview 90天
+says '期限 180 天' preview 半年
+lacks 处理加工 said
+says 不足一天 preview 6m
+refuses 许可须有期限 preview 永久
+sanquan practice stop
 """
 
 CHOICES = r"""
@@ -92,7 +106,10 @@ test -z "$(find net -name node.pid)"
 
 
 def practice_sale(bin_dir):
-    """The commands that `practice` prints end with a bought file, in both languages, and `stop` ends every process."""
+    """The commands that `practice` prints end with a bought file, in both languages, and `stop` ends every process.
+
+    Two terminals may then resume it at once, and a term may be written in Chinese.
+    """
     for locale, wanted in (("C.UTF-8", "approve by themselves"), ("zh_CN.UTF-8", "自动批准")):
         printed = run_commands(bin_dir, locale, f"{TOOLS}export LC_ALL={locale}{PRINTED_SALE}")
         expect(f"the seller is told who approves: {printed}", wanted in printed)

@@ -109,7 +109,7 @@ void add_trace_command(Subcommand& app, Context& context) {
          "所问的日期、时间或区块高度（默认为当前）", only_with("--holder")},
         {"--edition", &question.edition,
          "The edition in question (default: the file's, or the newest)",
-         "所问的期号（默认为该文件的期号或最新一期）", only_with("--holder")},
+         "所问的版次（默认为该文件的版次或最新版次）", only_with("--holder")},
         {"-o,--out", &question.out, "Save the proof as a page that verifies offline",
          "将证明保存为可离线验证的网页", only_with("--holder")},
     });

@@ -14,6 +14,7 @@
 #include "client/support/aliases.h"
 #include "client/support/answer.h"
 #include "client/support/free_ports.h"
+#include "client/support/open_file.h"
 #include "client/support/shell_word.h"
 #include "ledger/model/suite.h"
 
@@ -182,8 +183,13 @@ Status run_practice(Context& context, Subcommand& command, const PracticeFlags& 
         }
     }
     const bool is_new = !is_practice_folder(flags.directory);
-    SANQUAN_TRY_ASSIGN(Practice practice,
-                       is_new ? found_practice(flags) : reopen_practice(context, command, flags));
+    if (is_new) {
+        SANQUAN_TRY_ASSIGN(const Practice founded, found_practice(flags));
+        SANQUAN_TRY(save_practice(founded));
+    }
+    // Two runs at once would overwrite each other's settings and process ids.
+    SANQUAN_TRY_ASSIGN(const auto turn, lock_file(flags.directory / "practice/lock", true));
+    SANQUAN_TRY_ASSIGN(Practice practice, reopen_practice(context, command, flags));
     for (const auto& [service, mode] : flags.modes) {
         if (mode == "manual") {
             practice.manual.insert(service);

@@ -242,7 +242,7 @@ std::string stages_in_files(const Context& context, const OperationGroup& group)
         return {};
     }
     return context.say("To aggregate or process assets, submit a file. Start from an example:\n",
-                       "整合汇集与处理加工须以文件提交，可在示例基础上修改：\n") +
+                       "数据合并与数据处理须以文件提交，可在示例基础上修改：\n") +
            std::string(
                "  sanquan submit --example aggregate_assets > aggregate.json\n"
                "  sanquan submit --example process_asset > process.json\n");

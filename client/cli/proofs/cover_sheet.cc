@@ -136,13 +136,13 @@ std::string origin_list(const Context& context, const VerifiedFact& fact) {
 // The fact's heading, in the element `tag`, and its content.
 std::string claim_html(const Context& context, const VerifiedFact& fact, std::string_view tag) {
     if (fact.kind == FactKind::kCheckpoint) {
-        return html_element(tag,
-                            context.say("Height {0} was reached on {1}", "高度 {0} 的时间为 {1}",
-                                        fact.height.value, time_text(fact.time, context.zone)));
+        return html_element(
+            tag, context.say("Height {0} was reached on {1}", "账本序号 {0} 的时间为 {1}",
+                             fact.height.value, time_text(fact.time, context.zone)));
     }
     const bool past = fact.kind == FactKind::kHeldAt || fact.kind == FactKind::kAbsentAt;
     const std::string heading =
-        context.say("{0} at height {1}", "{0}，高度 {1}",
+        context.say("{0} at height {1}", "{0}，账本序号 {1}",
                     fact.key.empty() ? context.say("Receipt", "回执") : visible(fact.key),
                     (past ? fact.at : fact.height).value);
     const auto content = fact_content(fact);

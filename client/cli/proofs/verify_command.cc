@@ -154,15 +154,15 @@ std::string headline(const Context& context, const VerifiedFact& fact) {
     if (context.chinese) {
         switch (fact.kind) {
             case FactKind::kReceipt:
-                return fmt::format("：此回执已记入账本（高度 {}）", height);
+                return fmt::format("：此回执已记入账本（账本序号 {}）", height);
             case FactKind::kHeld:
             case FactKind::kHeldAt:
-                return fmt::format("：高度 {} 时账本存有此记录", height);
+                return fmt::format("：账本序号 {} 时账本存有此记录", height);
             case FactKind::kAbsent:
             case FactKind::kAbsentAt:
-                return fmt::format("：高度 {} 时账本没有此记录", height);
+                return fmt::format("：账本序号 {} 时账本没有此记录", height);
             case FactKind::kCheckpoint:
-                return fmt::format("：高度 {} 的区块已确定，可作为信任锚点", height);
+                return fmt::format("：账本序号 {} 的区块已确定，可作为信任锚点", height);
         }
     }
     return fmt::format("  {} at height {}", name(fact.kind), fact.height.value);

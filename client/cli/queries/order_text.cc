@@ -31,7 +31,7 @@ constexpr auto kRemedyLeads = std::to_array<RemedyLead>({
     {"appeal", "To appeal:", "申诉："},
     {"settle", "To settle the order:", "结算订单："},
     {"cancel", "To return the price to the buyer:", "将价款退还买方："},
-    {"settle-deposit", "To settle the deposit:", "结算预付款："},
+    {"settle-deposit", "To settle the deposit:", "结清余款："},
 });
 
 std::string deposit_fate_text(const Context& context, const api::Deposit& deposit) {

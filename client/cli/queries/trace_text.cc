@@ -61,7 +61,7 @@ struct TraceScreen {
             const std::string text =
                 one.has_edition()
                     ? context.say("These bytes are edition {1} of {0}.\n",
-                                  "该数据是 {0} 的第 {1} 期。\n", name, one.edition())
+                                  "该数据是 {0} 的第 {1} 版。\n", name, one.edition())
                     : context.say("These bytes belong to {0}.\n", "该数据属于 {0}。\n", name);
             const bool is_usual = !one.has_edition() || one.edition_status() == "EDITION_PUBLISHED";
             return text + owners(one.owners()) +
@@ -116,7 +116,7 @@ struct TraceScreen {
 
     [[nodiscard]] std::string holders(const api::TracedAsset& asset) const {
         TraceRows rows{{context.say("holder", "持有方"), context.say("how", "取得方式"),
-                        context.say("newest edition", "最新一期"),
+                        context.say("newest edition", "最新版次"),
                         context.say("until", "有效期至")}};
         for (const auto& one : asset.holders()) {
             std::string until = one.until_ms() == UINT64_MAX
@@ -227,7 +227,7 @@ std::string trace_text(const Context& context, const api::Trace& trace, std::siz
     const auto asset = trace.asset();
     std::string text = paint(context, 'b', screen.named(asset.title(), asset.code())) + "\n" +
                        screen.owners(asset.owners()) +
-                       context.say("  editions: {0}\n", "  期数：{0}\n", asset.editions());
+                       context.say("  editions: {0}\n", "  版次数：{0}\n", asset.editions());
     for (const std::string& source : trace.sources()) {
         text +=
             context.say("  made from: {0}\n", "  数据来源：{0}\n", screen.field("asset", source));

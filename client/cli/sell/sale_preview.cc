@@ -56,7 +56,7 @@ void add_declarations(const Context& context, const trade::Sale& sale, PreviewLi
         source = context.say("a product of public data", "公共数据产品");
     } else if (asset.source_class() == wire::PUBLIC_DATA) {
         source = context.say("public data, which is not listed until it has been processed",
-                             "公共数据，经处理加工后方可挂牌");
+                             "公共数据，经处理后方可挂牌");
     } else if (asset.source_class() == wire::PERSONAL_DATA) {
         source = context.say("personal data; its fingerprint is salted", "个人数据；指纹已加盐");
     } else if (!sale.sources.empty()) {
@@ -389,7 +389,7 @@ void add_offer_lines(const Context& context, const trade::SellingParty& party,
     const api::Stage stage = sale.way.asset.stage();
     if (sale.sources.empty() && stage != api::Stage::kProcessed && stage != api::Stage::kTraded &&
         stage != api::Stage::kApplied && sale.options.source.text != "PERSONAL_DATA") {
-        lines.emplace_back(context.say("processing", "处理加工"),
+        lines.emplace_back(context.say("processing", "数据处理"),
                            context.say("none: the data is sold as it is", "无：数据按原样出售"));
     }
 }

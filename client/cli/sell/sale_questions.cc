@@ -1,5 +1,7 @@
 #include "client/cli/sell/sale_questions.h"
 
+#include <algorithm>
+
 #include "client/cli/shell/confirm.h"
 #include "client/import/offers/quantities.h"
 #include "client/support/visible.h"
@@ -19,6 +21,19 @@ Status question_doubts(const Context& context, const std::vector<std::string>& d
     return fail(Code::kBadRequest,
                 context.say("nothing was signed; correct the terms, and run the command again",
                             "未签署任何内容；请更正后重新执行"));
+}
+
+Status read_chinese_term(const Context& context, trade::SaleOptions& options) {
+    // Latin units keep the option's meaning: 6m is minutes here, and months in a table.
+    if (std::ranges::all_of(options.term.text, [](unsigned char byte) { return byte <= '~'; })) {
+        return {};
+    }
+    const auto term = imports::read_cell_term({options.term.text}, "", context);
+    if (!term) {
+        return fail(term.error().code, "--term: " + term.error().context);
+    }
+    options.term.set(term->option_text());
+    return {};
 }
 
 Status question_short_term(const Context& context, const trade::SaleOptions& options,

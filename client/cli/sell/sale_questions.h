@@ -13,7 +13,10 @@ namespace sanquan::cli {
 Status question_doubts(const Context& context, const std::vector<std::string>& doubts,
                        bool may_ask);
 
-// The same for a --term of less than a day.
+// Turns a --term such as 90天 or 半年 into days, as a table's cell is read. kBadRequest.
+Status read_chinese_term(const Context& context, trade::SaleOptions& options);
+
+// Questions a --term of less than a day.
 Status question_short_term(const Context& context, const trade::SaleOptions& options, bool may_ask);
 
 }  // namespace sanquan::cli

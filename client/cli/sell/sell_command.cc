@@ -255,6 +255,7 @@ Result<std::vector<trade::Sale>> load_sales(Context& context, const trade::Selli
             option->set("yes");
         }
     }
+    SANQUAN_TRY(read_chinese_term(context, options));
     SANQUAN_TRY(look_up_parties(context, options));
     SANQUAN_TRY(check_named_parties(context, options));
     return named_sales(context, party, flags, options);

@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <boost/json/serialize.hpp>
 #include <cstdio>
+#include <filesystem>
 #include <iostream>
 #include <iterator>
 #include <tuple>
@@ -57,10 +58,11 @@ constexpr const char* kCheckDeviceZh = "排除故障后重新执行；可用 `sa
 
 // What to try next, for the failures that people meet most.
 constexpr Advice kAdvice[] = {
-    {Code::kUnreachable, "sanquan network status   (is the network running?)",
-     "sanquan network status   （网络是否在运行？）"},
-    {Code::kBadProfile, "sanquan --profile DIR …  or  export SANQUAN_PROFILE=DIR",
-     "sanquan --profile 目录 …  或  export SANQUAN_PROFILE=目录"},
+    {Code::kUnreachable, "sanquan status   (is the network running?)",
+     "sanquan status   （网络是否在运行？）"},
+    {Code::kBadProfile,
+     "sanquan --profile DIR …  or  export SANQUAN_PROFILE=DIR; to try it out: sanquan practice",
+     "sanquan --profile 目录 …  或  export SANQUAN_PROFILE=目录；初次试用：sanquan practice"},
     {Code::kNoSigningKey, "sanquan key list", "sanquan key list"},
     {Code::kDeviceAbsent, kCheckDevice, kCheckDeviceZh},
     {Code::kDeviceLocked, kCheckDevice, kCheckDeviceZh},
@@ -94,6 +96,12 @@ constexpr Advice kAdvice[] = {
 };
 
 const char* advice(const Context& context, Code code) {
+    std::error_code ignored;
+    if (code == Code::kUnreachable &&
+        std::filesystem::exists(context.profile_dir / "practice/settings.json", ignored)) {
+        return context.say("run your `sanquan practice` command again; it resumes the network",
+                           "再次执行原来的 `sanquan practice` 命令，即可恢复练习网络");
+    }
     const auto* found = std::find_if(std::begin(kAdvice), std::end(kAdvice),
                                      [&](const Advice& one) { return one.code == code; });
     return found == std::end(kAdvice) ? nullptr : context.say(found->english, found->chinese);

@@ -109,7 +109,7 @@ std::string receipt_text(const Context& context, const json::object& answer) {
         const std::string height = shown_text(answer, "height");
         text += height.empty()
                     ? "  " + stage
-                    : context.say("  {0} at height {1}", "  {0}，高度 {1}", stage, height);
+                    : context.say("  {0} at height {1}", "  {0}，账本序号 {1}", stage, height);
         if (member_is_true(answer, "duplicate")) {
             text += context.say(" (sent before: this is the first receipt)",
                                 "（此前已提交，显示首次回执）");

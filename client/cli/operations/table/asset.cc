@@ -189,7 +189,7 @@ OperationEntry license_asset() {
     return {.sample = {"license_asset", kPlatform, "", kExample},
             .command = "license",
             .about = "Stage 1: record that every owner has licensed the asset",
-            .about_zh = "第一阶段：取得全部所有权人的授权许可",
+            .about_zh = "第一阶段：取得全部所有权人的销售授权",
             .fields = {kAsset,
                        {"grant", "grant", K::kText, kMust, "Operation-management grant",
                         "经营管理权授权编号"}}};
@@ -201,7 +201,7 @@ OperationEntry declare_stage_not_needed() {
     return {.sample = {"declare_stage_not_needed", kPlatform, "", kExample},
             .command = "skip-stage",
             .about = "Declare that aggregation or processing is not needed",
-            .about_zh = "声明无需整合汇集或处理加工",
+            .about_zh = "声明无需数据合并或数据处理",
             .fields = {kAsset,
                        {"stage", "stage", K::kText, kMust, "AGGREGATED or PROCESSED",
                         "阶段：AGGREGATED 或 PROCESSED"},
