@@ -196,7 +196,7 @@ async function amends() {
 async function learnsWhatTheBankLacks() {
   const [late, file] = [await stage.play('member', ['late']), `${stage.profile}/late.json`];
   const cli = (...words) => stage.play('cli', ['bank', ...words, '--as', late]);
-  await cli('account', '--number', '6222000011112222', '--branch', 'Harbour', '-o', file);
+  await cli('account', '--number', '6222000011112222', '--branch', 'Harbour', '-o', file, '--papers', 'none');
   await bank.follow('Waiting lines');
   await bank.act('Assign', { Member: { party: late } });
   await cli('withdraw', '1.00:CNY');
