@@ -131,7 +131,8 @@ void HealthWatch::count_votes(const Vitals& vitals, Clock::time_point now) {
         }
     }
     // Silence means nothing while the ledger is idle, or while this node fetches old blocks.
-    const bool was_due = has_progressed && heard.size() + 1 >= votes_needed(vitals);
+    const std::size_t own_vote = vitals.validators.count(vitals.status.name);
+    const bool was_due = has_progressed && heard.size() + own_vote >= votes_needed(vitals);
     for (const std::string& name : vitals.listed) {
         if (heard.contains(name) || !vitals.connected.contains(name) ||
             !vitals.validators.contains(name)) {

@@ -109,6 +109,14 @@ TEST_CASE_METHOD(WatchedNode, "a lost machine's last votes do not vouch for its 
     CHECK(health().voting == 3);
 }
 
+TEST_CASE_METHOD(WatchedNode, "an audit node that fetches old blocks misses no votes",
+                 "[node][health]") {
+    vitals.validators = {"b"};
+    vitals.has_listed_key = false;
+    pass(5, 1'000, {});
+    CHECK(health().is_ready());
+}
+
 TEST_CASE_METHOD(WatchedNode, "restarts with crossed dials are not a second process",
                  "[node][health]") {
     for (int restart = 0; restart < 5; ++restart) {
