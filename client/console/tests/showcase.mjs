@@ -12,17 +12,62 @@ const COMPANIES = [
 ];
 // Each has its seller, its terms, and then its title and description in each language. The shop shows the last one first.
 const ON_SALE = {
-  soil: [TEA, '--sector S02 --price 1200.00:CNY --term 365d', ['Soil moisture in tea gardens', '茶园土壤墒情'], ['Readings from 40 gardens, at three depths.', '40 个茶园、三个土层深度的含水量。']],
-  water: [WEATHER, '--sector S12 --price 2400.00:CNY --term 365d', ['Lake water quality', '湖泊水质监测'], ['Oxygen, nitrogen and clarity at twelve buoys.', '12 个浮标站的溶解氧、总氮和透明度。']],
-  freight: [FERRY, '--sector S06 --price 800.00:CNY --term 180d', ['Freight across the lake', '湖区货运量'], ['Tonnage by route and kind of goods.', '按航线和货类统计的运量。']],
-  leaves: [TEA, '--sector S02 --price 180.00:CNY --term 30d --updates weekly', ['Fresh tea leaf prices', '茶叶鲜叶收购价'], ['Purchase prices by grade, from six markets.', '六个交易市场各等级鲜叶的收购价。']],
-  passengers: [FERRY, '--sector S01 --price 300.00:CNY --term 30d --updates daily', ['Ferry passengers', '轮渡客运量'], ['Boardings at each pier, hour by hour.', '各码头逐小时的登船人次。']],
-  rain: [WEATHER, '--sector S01 --price 500.00:CNY --term 90d', ['Daily rainfall', '每日降雨量'], ['A year of readings from the stations around the lake.', '环湖各气象站全年的逐日观测数据。']],
+  soil: [
+    TEA,
+    '--sector S02 --price 1200.00:CNY --term 365d',
+    ['Soil moisture in tea gardens', '茶园土壤墒情'],
+    ['Readings from 40 gardens, at three depths.', '40 个茶园、三个土层深度的含水量。'],
+  ],
+  water: [
+    WEATHER,
+    '--sector S12 --price 2400.00:CNY --term 365d',
+    ['Lake water quality', '湖泊水质监测'],
+    ['Oxygen, nitrogen and clarity at twelve buoys.', '12 个浮标站的溶解氧、总氮和透明度。'],
+  ],
+  freight: [
+    FERRY,
+    '--sector S06 --price 800.00:CNY --term 180d',
+    ['Freight across the lake', '湖区货运量'],
+    ['Tonnage by route and kind of goods.', '按航线和货类统计的运量。'],
+  ],
+  leaves: [
+    TEA,
+    '--sector S02 --price 180.00:CNY --term 30d --updates weekly',
+    ['Fresh tea leaf prices', '茶叶鲜叶收购价'],
+    ['Purchase prices by grade, from six markets.', '六个交易市场各等级鲜叶的收购价。'],
+  ],
+  passengers: [
+    FERRY,
+    '--sector S01 --price 300.00:CNY --term 30d --updates daily',
+    ['Ferry passengers', '轮渡客运量'],
+    ['Boardings at each pier, hour by hour.', '各码头逐小时的登船人次。'],
+  ],
+  rain: [
+    WEATHER,
+    '--sector S01 --price 500.00:CNY --term 90d',
+    ['Daily rainfall', '每日降雨量'],
+    ['A year of readings from the stations around the lake.', '环湖各气象站全年的逐日观测数据。'],
+  ],
 };
 const IN_REVIEW = {
-  wind: [WEATHER, '--sector S06 --price 600.00:CNY --term 90d', ['Wind on the lake', '湖面风速'], ['Wind speeds along the ferry routes.', '各轮渡航线沿线的风速。']],
-  fog: [WEATHER, '--sector S06 --price 200.00:CNY --term 90d', ['Days of fog', '雾日统计'], ['Visibility at each pier.', '各码头的能见度。']],
-  harvest: [TEA, '--sector S02 --price 900.00:CNY --term 90d', ['Spring tea harvest', '春茶产量'], ['Yields by garden.', '各茶园的产量。']],
+  wind: [
+    WEATHER,
+    '--sector S06 --price 600.00:CNY --term 90d',
+    ['Wind on the lake', '湖面风速'],
+    ['Wind speeds along the ferry routes.', '各轮渡航线沿线的风速。'],
+  ],
+  fog: [
+    WEATHER,
+    '--sector S06 --price 200.00:CNY --term 90d',
+    ['Days of fog', '雾日统计'],
+    ['Visibility at each pier.', '各码头的能见度。'],
+  ],
+  harvest: [
+    TEA,
+    '--sector S02 --price 900.00:CNY --term 90d',
+    ['Spring tea harvest', '春茶产量'],
+    ['Yields by garden.', '各茶园的产量。'],
+  ],
 };
 
 const dayOf = (daysAgo) => new Date(Date.now() + (8 - 24 * daysAgo) * 3_600_000).toISOString().slice(0, 10);
@@ -42,13 +87,15 @@ export class Showcase extends Story {
   async offer(name, [seller, terms, title, description]) {
     writeFileSync(this.path(name), makeTable(name));
     const words = `${terms} --vat 6% --public`.split(' ');
-    for (const [option, [en, zh]] of Object.entries({ title, description })) words.push(`--${option}`, en, `--${option}-zh`, zh);
+    for (const [option, [en, zh]] of Object.entries({ title, description }))
+      words.push(`--${option}`, en, `--${option}-zh`, zh);
     const { stdout } = await this.run(seller, 'sell', this.path(name), ...words);
     [this.codes[name]] = /530000S\w+/.exec(stdout);
   }
 
   async approve(name) {
-    for (const office of ['secrecy-authority', 'sector-authority']) await this.run(office, 'approve', this.codes[name], '--wait');
+    for (const office of ['secrecy-authority', 'sector-authority'])
+      await this.run(office, 'approve', this.codes[name], '--wait');
   }
 
   async stock() {
@@ -70,7 +117,10 @@ export class Showcase extends Story {
 
   /** An asset returns to its first owner at a far higher price. */
   async raiseAlerts() {
-    for (const [seller, buyer, amount] of [[TEA, FERRY, '5000'], [FERRY, TEA, '800000']]) {
+    for (const [seller, buyer, amount] of [
+      [TEA, FERRY, '5000'],
+      [FERRY, TEA, '800000'],
+    ]) {
       const sale = { asset: this.codes.soil, seller, buyer, price: { currency: 'CNY', amount } };
       await this.act([seller, buyer], 'trade_ownership', { ...sale, client_reference: 'sale' });
     }
