@@ -105,6 +105,7 @@ struct Deal {
     Ms promised = 0;           // the term, or less if the seller's own right ends earlier
     Ms last_open = 0;
     Ms served = 0;
+    Ms ahead = 0;    // served while the term before it waited for a stopped file
     Ms forgone = 0;  // by the buyer's own choice
     Ms refused = 0;
     Ms carried = 0;                        // after its revocation, by a renewal

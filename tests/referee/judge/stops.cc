@@ -103,7 +103,8 @@ void ask_stops(const Watch& watch, const Deal& deal, Findings& findings) {
     // A subscription runs from its order.
     const Ms awaited =
         deal.is_subscription() ? std::min(deal.settled, deal.accept_by) - deal.placed : 0;
-    const Ms lost = deal.promised - awaited - deal.served - deal.forgone - deal.carried;
+    const Ms lost =
+        deal.promised - awaited - deal.served - deal.ahead - deal.forgone - deal.carried;
     const Fen returned = deal.price - net_payment(watch.minutes, deal);
     if (lost > kBlur && returned + 1 < price_of_time(deal, lost - kBlur)) {
         findings.push_back({Question::kStops, "time-lost",

@@ -199,6 +199,7 @@ void Watch::count_time(Deal& deal, Ms time) {
     if (now() < std::min(deal.settled, deal.accept_by)) {
         return;
     }
+    bool overtakes = false;
     for (Deal* before = &deal; !before->renews.empty();) {
         before = &minutes.deals.at(before->renews);
         if (!before->sight.is_open() && !before->is_undone &&
@@ -208,6 +209,11 @@ void Watch::count_time(Deal& deal, Ms time) {
             return;
         }
         if (before->sight.is_open() || (before->sight.until > now() && !before->is_undone)) {
+            // An earlier term may wait for a file of its own. The renewal then serves this time, unless another term does.
+            if (deal.sight.is_open() && !before->sight.is_open() && before->is_paid_at_once()) {
+                overtakes = true;
+                continue;
+            }
             if (!deal.sight.is_open()) {
                 deal.refused += before->sight.is_open() ? time : time_in_span(deal, now(), time);
             }
@@ -217,7 +223,9 @@ void Watch::count_time(Deal& deal, Ms time) {
         }
     }
     const Ms left = std::max<Ms>(0, deal.term() - deal.served - deal.forgone - deal.refused);
-    if (deal.settled == kNever || deal.cause == Cause::kOwnAct) {
+    if (overtakes) {
+        deal.ahead += time;
+    } else if (deal.settled == kNever || deal.cause == Cause::kOwnAct) {
         deal.forgone += time;
     } else if (deal.sight.is_open()) {
         deal.served += time;
