@@ -8,6 +8,7 @@
 #include "contracts/rights/asset_records.h"
 #include "contracts/rights/bought.h"
 #include "contracts/rights/earlier_content.h"
+#include "contracts/rights/editions.h"
 #include "contracts/rights/paid.h"
 #include "contracts/rights/standing.h"
 #include "contracts/rights/use_chain.h"
@@ -43,6 +44,16 @@ Way way_of_taking(const ReadView& view, const Context& context, const std::vecto
                                                                        : Way::kPaidDownload;
 }
 
+// A licence for calls got no file, so only the content that stops its clock (rights/clock.h) may refuse its use.
+Bytes content_in_use(const ReadView& view, const Context& context, const wire::OrderRecord& order,
+                     Way way) {
+    if (way == Way::kPaidUse || !context.has(Change::kEditionStopsAreStops) ||
+        !exists<tables::CallOffer>(view, order.listing())) {
+        return licensed_content(view, context, order);
+    }
+    return is_live_data(view, order.asset()) ? Bytes() : peek_asset(view, order.asset())->content();
+}
+
 }  // namespace
 
 Verdict may_take(const ReadView& view, const Context& context, const std::vector<GrantLink>& chain,
@@ -64,7 +75,8 @@ Verdict may_take(const ReadView& view, const Context& context, const std::vector
     // A call is answered from the present content, and the use of a series is of no edition in particular.
     const bool is_of_delivery =
         order && !is_call && taking.content.empty() && ordered_edition(view, *order) == 0;
-    const Bytes content = is_of_delivery ? licensed_content(view, context, *order) : taking.content;
+    const Bytes content =
+        is_of_delivery ? content_in_use(view, context, *order, giving.way) : taking.content;
     giving.content = content;
     if (taking.price) {
         giving.price = order ? &order->price() : &*taking.price;

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cstddef>
 #include <map>
+#include <utility>
 
 #include "contracts/core/checks.h"
 #include "contracts/core/records.h"
@@ -17,6 +18,7 @@
 #include "contracts/rights/clock.h"
 #include "contracts/rights/delivery_stops.h"
 #include "contracts/rights/editions.h"
+#include "ledger/model/state_keys.h"
 
 namespace sanquan::contracts {
 namespace {
@@ -93,11 +95,28 @@ bool was_passed_over(const ReadView& view, const wire::OrderRecord& order, std::
            placed - first->published_ms() > plan_of(view, order.listing())->plan().history_ms();
 }
 
+// An edition's stop may be lifted only when the licence is over, or stopped itself. The buyer then never had a moment to get it.
+bool was_freed_too_late(const ReadView& view, const Context& context,
+                        const wire::OrderRecord& order, std::uint32_t number) {
+    const auto edition = find_edition(view, order.asset(), number);
+    Spans stops = spans_of(view, keys::content(edition->content()));
+    if (stops.empty()) {
+        return false;
+    }
+    const auto licence = peek_existing<tables::Grant>(view, order.usage_grant());
+    add_spans(stopped_spans(view, context, order.usage_grant(), *licence), stops);
+    const std::uint64_t from = std::max(edition->published_ms(), order.placed_ms());
+    const TimeMs freed{end_after({from, from + 1}, std::move(stops)) - 1};
+    return freed > context.time || freed >= std::min(deposit_term_end(view, context, order),
+                                                     licence_lost_at(view, context, order));
+}
+
 // kUntilDecided if the buyer could have none of the period's files.
-std::uint64_t obtainable_since(const ReadView& view, const wire::OrderRecord& order,
-                               const wire::PeriodEntry& entry) {
+std::uint64_t obtainable_since(const ReadView& view, const Context& context,
+                               const wire::OrderRecord& order, const wire::PeriodEntry& entry) {
     const auto counts = [&](std::uint32_t number) {
-        return was_obtainable(view, order, number) && !was_passed_over(view, order, number);
+        return was_obtainable(view, order, number) && !was_passed_over(view, order, number) &&
+               !was_freed_too_late(view, context, order, number);
     };
     if (counts(entry.edition())) {
         return entry.since_ms();
@@ -154,7 +173,7 @@ std::map<std::uint64_t, std::uint64_t> obtained_periods(const ReadView& view,
         const bool predates_order = entries[i].since_ms() < order.placed_ms() &&
                                     std::min(order.placed_ms(), paid.from) <= begins;
         const std::uint64_t since = predates_order || i + kRereadEditionsMax >= entries.size()
-                                        ? obtainable_since(view, order, entries[i])
+                                        ? obtainable_since(view, context, order, entries[i])
                                         : entries[i].since_ms();
         // SECURITY: no period earns before its turn, or a seller could fill them all and then sell the series.
         if (std::max(since, begins - std::min(begins, lead)) < before.value) {
