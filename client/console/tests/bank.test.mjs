@@ -100,7 +100,10 @@ async function paysOut() {
   const saves = () => stage.faults.push('the member was given a file to hand over');
   member.page.on('download', saves);
   await member.click('中文');
-  await member.act('登记账户', { 账号: OWN_ACCOUNT, 开户银行: '普洱支行' });
+  await member.click('登记账户');
+  await member.fill({ 账号: OWN_ACCOUNT.replace('0', 'O') });
+  await member.sees('账号中含有字母');
+  await member.submit({ 账号: OWN_ACCOUNT, 开户银行: '普洱支行' });
   await member.sees('已送达，待银行收取');
   await member.act('出金', { 金额: '5' });
   await member.act('撤销出金');

@@ -132,6 +132,22 @@ test('a sole owner without saved terms gets one short form, and is asked again f
   assert.equal(terms.price.amount, '8000');
 });
 
+test('a refused listing keeps its terms for the correction', async () => {
+  const asset = await stage.play('asset', [sellerId]);
+  await approve('secrecy-authority', asset);
+  await seller.visit(`product/${asset}`);
+  await seller.act('Put it on sale', { Price: '368', 'Licence term': '365', 'VAT rate': '6' });
+  await seller.sees('The exchange checks the listing');
+  const [{ id }] = (await stage.play('get', [`/v1/market/listings?asset=${asset}`])).listings;
+  await stage.play('do', ['X-DATA-EXCHANGE', 'change_listing'], { listing: id, change: 'DELIST', reason: 'too dear' });
+  await seller.sees('The last listing was refused');
+  await seller.click('Put it on sale');
+  assert.equal(await seller.form.getByLabel('VAT rate').inputValue(), '6');
+  await seller.fill({ Price: '300' });
+  await seller.click('Continue');
+  assert.match(await stage.sign(seller.page), /365 days.*¥300.00|¥300.00.*365 days/s);
+});
+
 test('the console takes files only from its own pages, and only with their fingerprint', async () => {
   const post = (path, Origin = new URL(stage.url).origin) =>
     codeOf(`delivery/${sellerId}/${path}`, { method: 'POST', body: 'six by', headers: Origin ? { Origin } : {} });

@@ -42,6 +42,10 @@ export const numberAndBranch = (known?: { account_number: string; branch: string
     check: (answer) =>
       !/^[0-9A-Z]{6,34}$/.test(plainAccount(answer)) &&
       t('账号由 6 至 34 位数字或字母组成。', 'An account number has 6 to 34 digits or letters.'),
+    // An IBAN or a non-resident's account begins with letters.
+    warn: (answer) =>
+      /^\d+[A-Z]/.test(plainAccount(answer)) &&
+      t('账号中含有字母，请核对是否把 0 输成了 O。', 'This number contains a letter. Check for an O in place of a 0.'),
   },
   {
     name: 'branch',

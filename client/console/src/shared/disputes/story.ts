@@ -203,7 +203,7 @@ function awaitedDecision(found: Case): Beat[] {
   const [ms, detail] = [hearing?.decision_deadline_ms, silenceText(found)];
   if (found.host === order.exchange) {
     const title = t(
-      '文件由交易中心托管，等待信息化主管部门处理',
+      '文件由交易中心代存，等待信息化主管部门处理',
       'The informatisation authority hears it, because the exchange hosted the file',
     );
     return [{ ...now, title, detail, ms }];

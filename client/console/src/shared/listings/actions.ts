@@ -21,7 +21,7 @@ export const proposePrice = ({ id, terms }: Listing) =>
 export const approve = (listing: string) =>
   primary(t('审核通过', 'Approve'), async () => ({
     view: () => h(ListingChecks, { listing }),
-    record: (await loadListing(listing)).terms,
+    record: { ...(await loadListing(listing)).terms, reference: undefined, grant: undefined, mode: undefined },
     ...just({ change_listing: { listing, change: 'APPROVE' } }),
   }));
 

@@ -1,4 +1,4 @@
-// The terms that a seller entered, until it can sign its listing. The offices may take days, so they belong to the company.
+// The terms that a seller entered, until its listing is on sale. The offices may take days, so they belong to the company.
 import type { EditionFile, Vat } from '@sanquan/client';
 import { status, type Money } from '../../frame';
 import { dropSale, loadSales, saveSale } from '../papers/sales';

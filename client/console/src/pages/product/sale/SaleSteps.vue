@@ -46,6 +46,11 @@ const ownListing = computed(() => {
 
 function sentenceOf(step: Step): string {
   if (step.state === 'blocked') return explain(step.refusal?.code ?? '');
+  if (isPartOfListing(way.value, step) && way.value.last_listing)
+    return t(
+      '上一次挂牌已被驳回或已结束。请先查看原因，核对条件后重新签署。',
+      'The last listing was refused or has ended. See why, check the terms and sign again.',
+    );
   if (isPartOfListing(way.value, step))
     return t(
       '审核已通过。签署后由交易中心核准，即可开始销售。',

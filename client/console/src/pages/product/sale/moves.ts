@@ -128,6 +128,8 @@ export function listingMoves(sale: Sale): Action[] {
   if (!isPlain(way) || !way.steps.some(({ step, state }) => step === 'offer' && state !== 'done')) return [];
   const [label, open] = [t('签署上架', 'Put it on sale'), () => termsForm(sale)];
   if (!plan) return [isDue(way) ? primary(label, open) : action(t('填写价格', 'Set the price'), open)];
+  // Terms that may have been refused are shown for correction first.
+  if (way.last_listing && isDue(way)) return [primary(label, open)];
   const sign = primary(label, () => ({ ...listingForm(sale, plan), fields: exchangeFields(way) }));
   return [...(isDue(way) ? [sign] : []), action(t('修改条件', 'Change the terms'), open)];
 }

@@ -22,7 +22,8 @@ async function loadPlannedWay(code: string): Promise<{ way: Way; plan?: Plan }> 
       if (!(error instanceof Problem && error.code === 'BAD_REQUEST')) throw error;
     });
     if (way && !way.listing) return { way, plan };
-    await dropPlan(code);
+    // The exchange may still refuse the listing, and the seller then corrects these terms.
+    if (!way || way.on_sale) await dropPlan(code);
   }
   return { way: await loadWay(code) };
 }
