@@ -1,4 +1,4 @@
-# Third-party packages, all from the system. scripts/packages.txt lists them, and docs/internals/hacking.md gives reasons and licences.
+# Third-party packages, all from the system. scripts/packages.txt lists them, and docs/reference/dependencies.md gives reasons and licences.
 if(POLICY CMP0167)
   cmake_policy(SET CMP0167 NEW) # Boost describes itself
 endif()

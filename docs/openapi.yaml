@@ -4,7 +4,7 @@ info:
   version: "1"
   license: {name: Apache-2.0, identifier: Apache-2.0}
   description: |
-    HTTP/1.1 over TLS 1.3 on a node's client port. docs/integrate/http.md explains keys, signatures and client generators.
+    HTTP/1.1 over TLS 1.3 on a node's client port. docs/reference/api.md explains keys, signatures and client generators.
     Rules that hold everywhere:
 
     * JSON is strict RFC 8259: UTF-8, no duplicate keys, no unknown members. Bytes are lower-case hexadecimal. 64-bit
@@ -2827,7 +2827,7 @@ paths:
 
         A proof also shows parts of neighbouring records. The node answers 403 (401 to an anonymous caller) when a proof of
         absence would expose another party's secret, or when the proof of a bid would name a rival. Auditors can obtain every
-        proof. docs/internals/threat-model.md has the rules and lists what remains visible.
+        proof. docs/reference/visibility.md has the rules and lists what remains visible.
       security: [{}, {challenge: []}, {certificate: []}]
       parameters:
         - {name: key, in: query, required: true, schema: {type: string, maxLength: 255, examples: ["right/530000S0100000001S/X-STRANGER"]}}
@@ -3242,7 +3242,7 @@ components:
           type: array
           minItems: 1
           maxItems: 1000
-          description: Together they may weigh 3,000, which is 187 orders. docs/integrate/http.md lists the weights.
+          description: Together they may weigh 3,000, which is 187 orders. docs/reference/api.md lists the weights.
           items: {$ref: "#/components/schemas/Operation"}
     Receipt:
       type: object
@@ -3425,10 +3425,10 @@ components:
         paid: {type: boolean, description: "From rules version 4: it was paid for in advance, so the owners cannot revoke it"}
         waits: {type: boolean, description: "Its term stands still until an office decides"}
         revocation: {type: string, description: "The stop to appeal against, if an office revoked it"}
-        call_price_min: {$ref: "#/components/schemas/Money", description: "The least price of `per_calls` calls"}
+        call_price_min: {$ref: "#/components/schemas/Money", description: "The minimum price of `per_calls` calls"}
         per_calls: {type: integer}
         owners_basis_points: {type: integer, description: "The owners' share of what is earned under the grant"}
-        price_min: {$ref: "#/components/schemas/Money", description: The least price that the owners have set}
+        price_min: {$ref: "#/components/schemas/Money", description: The minimum price that the owners have set}
         rests_on: {type: array, items: {type: string}, description: ids of the grants above it}
     Node:
       type: object

@@ -124,7 +124,7 @@ void Outbox::send(const consensus::Send& send) {
     if (asker != nullptr && !parts_.network.has_room(*asker, Lane::kConsensus)) {
         return;
     }
-    // SECURITY: prices and terms go to listed nodes alone (docs/internals/threat-model.md).
+    // SECURITY: prices and terms go to listed nodes alone (docs/reference/visibility.md).
     if (const SharedFrame frame = frame_of(*proposal)) {
         send_frame(send.to, frame, /*followers_too=*/false);
     }

@@ -37,7 +37,7 @@ def sell_refuses_mistakes(trade: Trade, weather: WeatherService) -> None:
                         ("BAD_API", (*url, *route, *price, "--header-file", loose.name))):
         trade.refused(code, SELLER, *api, *flags)
     preview = trade.run(SELLER, *api, *price, "--operator", "platform-company", "--dry-run").stderr
-    expect(f"an owner is told that its price binds the operator: {preview}", "least price    CNY 0.002 a call" in preview)
+    expect(f"an owner is told that its price binds the operator: {preview}", "minimum price  CNY 0.002 a call" in preview)
 
 
 def only_the_route_is_reached(meter: Meter, weather: WeatherService) -> None:

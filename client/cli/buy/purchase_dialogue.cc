@@ -52,7 +52,7 @@ class PurchaseDialogue final : public trade::PurchaseListener {
                               context_.directory().asset(order.record.asset()),
                               trade::price_words(context_, order.record.price())));
         }
-        tell(context_, context_.say("Continuing order {0}; it is already paid for.",
+        tell(context_, context_.say("Continuing order {0}; you are not charged again.",
                                     "继续处理订单 {0}，无需再次付款。", visible(order.id())));
     }
 

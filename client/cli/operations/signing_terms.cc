@@ -126,9 +126,10 @@ std::string least_price_lines(const Context& context, const wire::GrantRight& gr
         wire::CallOffer least;
         *least.mutable_price() = grant.call_price_min();
         least.set_per_calls(std::max(grant.per_calls(), 1U));
-        text += term_line(context.say("least price: ", "最低价："), per_call_words(context, least));
+        text +=
+            term_line(context.say("minimum price: ", "最低价："), per_call_words(context, least));
     }
-    return text + total_line(context, grant.price_min(), "least price: ", "最低价：");
+    return text + total_line(context, grant.price_min(), "minimum price: ", "最低价：");
 }
 
 // The owners receive a share of whatever price the holder sets, however low.
@@ -405,12 +406,12 @@ std::string SigningTerms::text_of(const wire::LiftFreeze& lifting) {
 std::string SigningTerms::text_of(const wire::GrantRight& grant) {
     std::string text = least_price_lines(context_, grant);
     if (grant.lowers_terms()) {
-        text += term_line(
-            paint(context_, 'y',
-                  context_.say("warning: this lowers the share or least price of an earlier grant, "
-                               "and the holder can make every sale on the lower terms",
-                               "警告：本授权降低了先前授权的分成或最低价，获得方此后的每笔销售均可"
-                               "按较低条件进行")));
+        text += term_line(paint(
+            context_, 'y',
+            context_.say("warning: this lowers the share or minimum price of an earlier grant, "
+                         "and the holder can make every sale on the lower terms",
+                         "警告：本授权降低了先前授权的分成或最低价，获得方此后的每笔销售均可"
+                         "按较低条件进行")));
     }
     if (leaves_price_open(grant, body_.sender())) {
         text += term_line(

@@ -113,7 +113,7 @@ std::string source_share_text(const Context& context, const trade::ProductSource
                             "（网络默认值，每个所有权人只计一次）");
     }
     if (source.terms->has_price_min()) {
-        text += context.say("; least price {0}", "；最低价 {0}",
+        text += context.say("; minimum price {0}", "；最低价 {0}",
                             price_text(context, source.terms->price_min()));
     }
     return text;
@@ -349,7 +349,7 @@ void add_offer_lines(const Context& context, const trade::SellingParty& party,
     const auto listing = trade::planned_listing(context, sale).value_or(wire::CreateListing());
     if (sale.options.call_price.is_set &&
         (sale.terms.seller != party.id || trade::owners_of(sale).size() > 1)) {
-        lines.emplace_back(context.say("least price", "最低价"),
+        lines.emplace_back(context.say("minimum price", "最低价"),
                            least_call_price_text(context, party, sale));
     }
     if (sale.terms.seller != party.id) {
@@ -358,7 +358,7 @@ void add_offer_lines(const Context& context, const trade::SellingParty& party,
     }
     if (sale.granted && trade::needs_co_owners_again(sale)) {
         lines.emplace_back(context.say("replaces", "原条件"),
-                           context.say("the owners' share of {0}, and the least price: {1}",
+                           context.say("the owners' share of {0}, and the minimum price: {1}",
                                        "所有权人分成 {0}，最低价：{1}",
                                        percent_text(sale.granted->owners_basis_points()),
                                        price_text(context, sale.granted->price_min())));

@@ -126,7 +126,7 @@ Result<Access> find_access(Buyer& buyer, const Asking& asking, std::string what)
     return find_access_to_asset(buyer, asking, what);
 }
 
-// The least price that the constraint lets one use have.
+// The minimum price that the constraint lets one use have.
 Result<wire::Money> price_of_use(const wire::Constraint& constraint) {
     SANQUAN_TRY_ASSIGN(Amount amount, Amount::parse(constraint.right_operand(0)));
     if (constraint.operator_() == "gt") {

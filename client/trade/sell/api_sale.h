@@ -23,7 +23,7 @@ Status read_api_terms(Session& session, const SellingParty& party, Sale& sale);
 // Tells `sanquan serve` where the calls go. What the seller has edited by hand stays, unless this run states it anew.
 Status save_api(const SellingParty& party, const Sale& sale);
 
-// Finds the least price of a call in the grant that binds the operator or protects the co-owners.
+// Finds the minimum price of a call in the grant that binds the operator or protects the co-owners.
 Status read_least_call_price(Ledger& ledger, const SellingParty& party, Sale& sale);
 
 // Whether a call costs less in `offer` than in `least`, or is priced in another currency.

@@ -42,7 +42,7 @@ void set_owners_terms(const SellingParty& party, const Sale& sale, wire::GrantRi
                                                                : terms.owners_share);
         // The co-owners are asked again just because the terms change, and their draft says so.
         grant.set_lowers_terms(party.has_rules_5 && needs_co_owners_again(sale));
-        // Calls alone and a free trial have a free licence, which a least price would forbid.
+        // Calls alone and a free trial have a free licence, which a minimum price would forbid.
         if (sale.options.price.is_set || (!sale.is_api() && !is_free_trial(sale))) {
             *grant.mutable_price_min() = terms.price;
         }

@@ -91,7 +91,7 @@ bool outlasts_grant(const Sale& sale) {
     return end_ms > sale.way.time_ms && (is_too_long || is_too_late);
 }
 
-// The owners fix the least price and their share in the grant.
+// The owners fix the minimum price and their share in the grant.
 bool changes_operators_grant(const Sale& sale) {
     const SaleTerms& terms = sale.terms;
     if (const auto& least = sale.least_call_price;

@@ -34,7 +34,7 @@ struct SellingParty {
     std::string server;              // its published service, if that runs from another folder
     bool again = false;
     Chain chain = {};
-    // Earlier rules know no series, plans or required sealing, and no fee, tax or least price of a call.
+    // Earlier rules know no series, plans or required sealing, and no fee, tax or minimum price of a call.
     bool has_rules_4 = true;
     bool has_rules_5 = true;  // earlier rules know no promise of working days
     std::map<std::string, seller::ObjectStore> stores = {};  // read once, if a sale names one
@@ -238,7 +238,7 @@ OwnerShares owners_of(const Sale& sale);
 // Whether the seller is one of several owners.
 bool is_co_owned(const Sale& sale);
 
-// The grant whose least price and share bind an operator or protect co-owners; empty if there is none.
+// The grant whose minimum price and share bind an operator or protect co-owners; empty if there is none.
 std::string binding_grant(const SellingParty& party, const Sale& sale);
 
 // `as` is an alias or an id. kPartyUnknown.

@@ -2,7 +2,7 @@
 //
 // A proof of absence is the entry before the gap: its key, the unsalted digest of its value, and the next key.
 // A proof of presence names the next key. The gateway inspects the finished proof, so the check covers every
-// height and cannot race with a block. docs/internals/threat-model.md lists what remains visible.
+// height and cannot race with a block. docs/reference/visibility.md lists what remains visible.
 #pragma once
 
 #include "node/gateway/views/viewer.h"

@@ -55,7 +55,7 @@ class AsyncRights:
         """Gives a right that starts now. By default an operator may do all that selling needs, and a user may USE.
 
         `call_price_min` is the least that an operator may ask for `per_calls` calls.
-        A lower share or least price than in a running grant to this holder needs `lowers_terms`; otherwise GRANT_LOWERS_TERMS.
+        A lower share or minimum price than in a running grant to this holder needs `lowers_terms`; otherwise GRANT_LOWERS_TERMS.
         """
         now, holder = await self._session.now_ms(), self._client.profile.organisation_id(holder)
         terms: wire.GrantRight = {

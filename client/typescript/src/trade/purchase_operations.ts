@@ -54,7 +54,7 @@ export function settlingOperations({ id, status }: { id: string; status: string 
   ];
 }
 
-/** One use of a licence, at the least price that it allows. The licence's only purpose is the default. */
+/** One use of a licence, at the minimum price that it allows. The licence's only purpose is the default. */
 export function useOperation(
   grant: string,
   { constraints }: Pick<api.GrantRecord, "constraints">,

@@ -41,7 +41,7 @@ export interface GrantOptions {
   /** The least that an operator may ask for `perCalls` calls, which is one by default. */
   callPriceMin?: Price;
   perCalls?: number;
-  /** Accepts a lower share or least price than a running grant to this holder gives; otherwise GRANT_LOWERS_TERMS. */
+  /** Accepts a lower share or minimum price than a running grant to this holder gives; otherwise GRANT_LOWERS_TERMS. */
   lowersTerms?: boolean;
 }
 

@@ -95,7 +95,7 @@ export const rightWordings = {
       grant.lowers_terms &&
       t(
         '本授权降低了先前授权的分成或最低价，获得方此后的每笔销售均可按较低条件进行',
-        'This lowers the share or least price of an earlier grant, and the holder can make every sale on the lower terms',
+        'This lowers the share or minimum price of an earlier grant, and the holder can make every sale on the lower terms',
       );
     return { does, notes: [lowering, ...grantNotes(grant, isOwn)], isAside: isOwn && read.actor === me.value?.id };
   },
