@@ -117,6 +117,7 @@ async function paysOut() {
   await bank.sees(OWN_ACCOUNT);
   await member.visit('finance');
   await member.sees('The bank has it');
+  await member.sees('6217 0038 6000 1234');
   const findings = await proofread(stage, member.page, 'payout-account');
   // The name of this company is its id.
   assert.deepEqual(
@@ -215,8 +216,38 @@ async function learnsWhatTheBankLacks() {
   await office.main.getByText('has not taken your account').waitFor({ state: 'detached' });
 }
 
+/** The file leaves before the signature, so a bank that looks in between finds an account that nobody has signed. */
+async function refusesAnUnsignedAccount() {
+  await member.visit('finance');
+  await member.click('Change the account');
+  await member.fill({ 'Account number': '6217003860004321', 'Account at': 'Harbour' });
+  await member.click('Continue');
+  await member.page.locator('[data-test=sign]:enabled').waitFor();
+  await bank.visit('bank/payouts');
+  await bank.main.getByRole('alert').getByText(`account-${id}`).waitFor();
+  await stage.sign(member.page);
+  const paper = member.main.locator('[data-test=paper]', { hasText: '6217 0038 6000 4321' });
+  await paper.getByText('The bank refused it').waitFor();
+  await stage.shot(member.page, 'bank-refused');
+  assert.match(await paper.innerText(), /has not signed this account/);
+  await bank.visit('bank/payouts');
+  await bank.sees('6217003860004321');
+  await member.visit('finance');
+  await paper.getByText('The bank has it').waitFor();
+}
+
 test('the bank’s day, from a statement and a first payout to the regulator’s alert', async () => {
-  for (const step of [opens, books, paysOut, corrects, reconciles, amends, learnsWhatTheBankLacks]) await step();
+  for (const step of [
+    opens,
+    books,
+    paysOut,
+    corrects,
+    reconciles,
+    amends,
+    learnsWhatTheBankLacks,
+    refusesAnUnsignedAccount,
+  ])
+    await step();
   await Promise.all([bank, member, office].map(({ page }) => page.close()));
 });
 

@@ -15,20 +15,24 @@ export function useAccountIntake(currency: string) {
       intake.busy = false;
     }));
 
-  async function take(file: File): Promise<void> {
+  async function take(file: File, results: Map<string, string>): Promise<void> {
     const { holder, account } = await runJob<{ holder: string; account: string }>('account', currency, {}, file);
-    intake.results.set(`${holder} · ${account}`, '');
+    results.set(`${holder} · ${account}`, '');
   }
 
   async function collect(again: boolean): Promise<void> {
-    for (const { paper, refusal } of await collectAccounts(take, { again }))
-      if (refusal) intake.results.set(paper.file, refusal);
+    // Results appear only after the members were told, because the clerk may close the page on seeing them.
+    const results = new Map(intake.results);
+    for (const { paper, refusal } of await collectAccounts((file) => take(file, results), { again }))
+      if (refusal) results.set(paper.file, refusal);
+    intake.results = results;
   }
 
   /** One bad file does not stop the others. */
   async function takeFiles(files: File[]): Promise<void> {
     intake.results.clear();
-    for (const file of files) await take(file).catch((error) => intake.results.set(file.name, errorText(error)));
+    for (const file of files)
+      await take(file, intake.results).catch((error) => intake.results.set(file.name, errorText(error)));
   }
 
   const intake = reactive({

@@ -1,14 +1,17 @@
 <!-- Whether one registered account has reached the bank. An account that was registered elsewhere is sent here. -->
 <script setup lang="ts">
+import { computed } from 'vue';
 import { FileDrop, LoadState, may, NoticeBar, revision, t, useAttempt, useLoad } from '../../frame';
 import PaperItem from '../papers/PaperItem.vue';
 import { loadKeeper, sendPaper } from '../papers/papers';
 import { digestOfFile } from './account-file';
 import { loadAccountPaper } from './account-papers';
+import AccountFacts from './AccountFacts.vue';
 
 const { bank, digest } = defineProps<{ bank: string; digest: string }>();
 const keeper = useLoad(loadKeeper);
 const paper = useLoad(async () => (await loadAccountPaper(bank, digest)) ?? null, { live: true });
+const mayHandle = computed(() => may('administer') || may('payout'));
 const { failure, attempt } = useAttempt();
 
 async function send(file: File) {
@@ -21,7 +24,14 @@ async function send(file: File) {
 
 <template>
   <LoadState :of="paper">
-    <PaperItem v-if="paper.data" :paper="paper.data" />
+    <PaperItem v-if="paper.data" :paper="paper.data">
+      <p v-if="!paper.data.kept" class="muted">
+        {{
+          t('账号已过保存期限，如需核对请联系银行。', 'The number is no longer kept here. Ask the bank to check it.')
+        }}
+      </p>
+      <AccountFacts v-else-if="mayHandle" :paper="paper.data" />
+    </PaperItem>
     <p v-else>
       {{
         t(
@@ -31,7 +41,7 @@ async function send(file: File) {
       }}
     </p>
     <FileDrop
-      v-if="keeper.data && (!paper.data || paper.data.status === 'refused') && (may('administer') || may('payout'))"
+      v-if="keeper.data && (!paper.data || paper.data.status === 'refused') && mayHandle"
       :label="t('补交账户文件', 'Send the account file')"
       @file="attempt(() => send($event))"
     />

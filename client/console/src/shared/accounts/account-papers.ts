@@ -1,13 +1,22 @@
 // Whether a member's bank has the file of its payout account. Without that file, the bank leaves its payouts out.
 import { t } from '../../frame';
-import { loadKeeper, loadPapers, type Paper } from '../papers/papers';
+import { loadKeeper, loadPapers, readPaper, type Paper } from '../papers/papers';
 import { myId } from '../records/records';
+import { digestOfFile } from './account-file';
 import { loadCustody } from './custody';
 
 export const loadAccountPaper = async (bank: string, digest: string): Promise<Paper | undefined> =>
   (await loadPapers(`account/${bank}`)).find(
     ({ sender, name, status }) => sender === myId() && name === digest && status !== 'withdrawn',
   );
+
+export async function readAccount(paper: Paper): Promise<Record<'holder' | 'account' | 'branch', string>> {
+  const file = await readPaper(paper);
+  // SECURITY: the keeper could show a familiar number in place of the one that was signed.
+  if ((await digestOfFile(file)) !== paper.name)
+    throw new Error(t('保存的账户信息与签署的不符。', 'The stored account differs from the one that was signed.'));
+  return JSON.parse(await file.text());
+}
 
 export const lackingAccountText = () =>
   t(

@@ -55,6 +55,7 @@ const withdraw = () => withdrawPaper(paper).finally(() => (isAsked.value = false
       <PartyName v-if="!isAccount" :id="paper.sender" /><span>{{ dateTime(paper.received_ms) }}</span>
       <span v-if="!isAccount">{{ sizeText(paper.bytes) }}</span>
     </p>
+    <slot />
     <p v-if="paper.reason" translate="no">{{ visible(paper.reason) }}</p>
     <template v-if="isOwn && !isAccount">
       <p v-if="paper.opened.length" class="muted">
