@@ -8,14 +8,16 @@ import { proofread } from './proofreader.mjs';
 import { startStage } from './stage.mjs';
 
 const Evidence = fileOf('findings.csv', 'nothing found');
+const SITE = { zh: '湖区数据集市', en: 'Lake Data Market' };
 let stage;
-before(async () => (stage = await startStage({ portal: true })));
+before(async () => (stage = await startStage({ portal: { name: SITE } })));
 after(() => stage.close());
 
 const chip = (clerk, name) => clerk.main.getByRole('button', { name, exact: true });
 
 test('an application rings the bell of each office until that office has decided it', async () => {
   const applicant = await openDesk(stage, undefined, { address: '#/join' });
+  await applicant.page.getByRole('banner').getByRole('link', { name: SITE.en }).waitFor();
   const Passphrase = 'a long passphrase';
   await applicant.fill({
     'Chinese name': '湖区轮渡',
@@ -66,6 +68,8 @@ test('a trade goes from the order to the voucher and the statement', async () =>
 
   const buyer = await openDesk(stage, buyerId, { language: 'zh', phone: true });
   await buyer.sees('暂无待办事项');
+  await buyer.page.getByRole('banner').getByRole('link', { name: SITE.zh }).waitFor();
+  assert.equal(await buyer.page.title(), `待办 · ${SITE.zh}`);
   const order = await stage.play('order', [buyerId, listing], { client_reference: 'contract-7' });
 
   const seller = await openDesk(stage, sellerId);
@@ -162,4 +166,16 @@ test('an authority searches and decides in bulk, and the owner gets its turn', a
   await holders.waitFor({ state: 'attached' });
   assert.deepEqual(await holders.evaluateAll((all) => all.map(({ value }) => value)), ['X-PLATFORM-COMPANY']);
   await owner.submit({ "Owners' share": '60' });
+});
+
+test('a task names its seller in the reader’s language, and any other publisher as it was written', async () => {
+  const owner = 'X-DATA-EXCHANGE';
+  const { name } = (await stage.play('get', [`/v1/organisations/${owner}`])).organisation;
+  for (const publisher of [name.en, 'Harbour office']) {
+    const { dataset, ...terms } = await stage.play('registration', [owner]);
+    await stage.play('do', [owner, 'register_asset'], { ...terms, dataset: { ...dataset, publisher } });
+  }
+  const authority = await openDesk(stage, 'X-SECTOR-AUTHORITY', { language: 'zh', address: '#/inbox?kind=grade' });
+  for (const shown of [name.zh, 'Harbour office'])
+    await authority.main.locator('[data-test=task]').getByText(shown, { exact: true }).waitFor();
 });

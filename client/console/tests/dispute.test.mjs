@@ -113,6 +113,14 @@ test('a panel reads the case and rules in yuan, and the leading group hears the 
   await stage.play('do', [buyerId, 'complain'], { order, reason: 'March is missing.', evidence });
   await seller.visit('inbox');
   await seller.sees('The buyer has complained.');
+  const rows = seller.main.locator('[data-test=task]');
+  await rows
+    .filter({ hasText: 'The buyer has complained.' })
+    .getByRole('button', { name: 'Take it to a supervisor' })
+    .waitFor();
+  assert.equal(await rows.filter({ hasText: 'Refer the complaint' }).count(), 1);
+  for (const name of [`All ${await rows.count()}`, `Your tasks: ${await rows.count()}, 1 urgent`])
+    await seller.page.getByRole('button', { name, exact: true }).waitFor();
   await stage.shot(seller.page, 'desk-complained');
   await seller.follow('Open the case');
   await seller.click('Answer the complaint');
@@ -164,6 +172,35 @@ test('a panel reads the case and rules in yuan, and the leading group hears the 
   await stage.shot(buyer.page, 'dispute-closed');
   await expert.sees('争议已了结');
   await stage.shot(expert.page, 'dispute-phone');
+});
+
+test('a buyer who has won finds one button on every page, and gives no reason', async () => {
+  const winnerId = await stage.play('member', ['winner', 10_000]);
+  const order = await stage.play('order', [winnerId, listing]);
+  const file = (who, form, terms) =>
+    stage.play('do', [who, 'make_statement'], { form, subject: `order/${order}`, ...terms });
+  const stating = (name, value) => ({ values: [{ name, value }], evidence });
+  async function rule(convener, addressees) {
+    await file(convener, 'dispute-panel', { addressees });
+    for (const member of addressees.slice(1))
+      await file(member, 'dispute-opinion', stating('refund_basis_points', '10000'));
+  }
+  await stage.play('do', [SELLER, 'deliver'], { order, delivered: evidence });
+  await stage.play('do', [winnerId, 'complain'], { order, reason: 'It is empty.', evidence });
+  await rule('X-DATA-EXCHANGE', [buyerId, 'X-SECRECY-AUTHORITY', 'X-SETTLEMENT-BANK'].sort());
+  // The ruling on an appeal is final at once.
+  await file(SELLER, 'dispute-appeal', stating('reason', 'It is full.'));
+  await rule('X-LEADING-GROUP-1', ['X-LEADING-GROUP-2', 'X-LEADING-GROUP-3', 'X-REGULATOR']);
+
+  const winner = await openDesk(stage, winnerId);
+  for (const address of [`order/${order}`, `dispute/${order}`, 'purchases/orders', 'inbox']) {
+    await winner.visit(address);
+    await winner.main.getByRole('button', { name: 'Carry out the ruling' }).waitFor();
+    assert.doesNotMatch(await winner.main.innerText(), /Cancel|Withdraw the complaint/, address);
+  }
+  await winner.act('Carry out the ruling');
+  assert.equal(await stage.play('balance', [winnerId]), 10_000);
+  await winner.page.close();
 });
 
 test('the seller pauses, and the owner withdraws', async () => {

@@ -11,7 +11,7 @@ import { text } from 'node:stream/consumers';
 export const PORTAL_NAME = 'exchange.sanquan.test';
 const EXCHANGE = 'data-exchange';
 
-const configuration = (host) => `url = "https://${PORTAL_NAME}"
+const configuration = (host, name) => `url = "https://${PORTAL_NAME}"
 listen = "127.0.0.1:0"
 tls_certificate = "portal.crt"
 tls_key = "portal.key"
@@ -19,6 +19,7 @@ private_services = ["127.0.0.1"]
 state = "portal"
 operator = "${EXCHANGE}"
 ${host ? `host = "${EXCHANGE}"` : ''}
+${name ? `name = "${name.zh}"\nname_en = "${name.en}"` : ''}
 `;
 // All browsers of a test share one address, and click faster than people.
 const LIMITS = '[limits]\nvisitor_requests_per_second = 1000\nmember_requests_per_second = 1000\n';
@@ -42,10 +43,12 @@ async function relayTo(portal, host) {
 }
 
 /** `host` is true, or further options of `serve --host`. `toml` adds tables to the configuration, and may be a function. */
-export async function startPortal(stage, files, { host = false, toml = '' }) {
+export async function startPortal(stage, files, { host = false, name, toml = '' }) {
   const [ca, file] = [makeCertificate(stage.profile), join(stage.profile, 'portal.toml')];
   const tables = typeof toml === 'function' ? await toml(stage) : toml;
-  writeFileSync(file, configuration(host) + (tables.includes('[limits]') ? '' : LIMITS) + tables, { mode: 0o600 });
+  writeFileSync(file, configuration(host, name) + (tables.includes('[limits]') ? '' : LIMITS) + tables, {
+    mode: 0o600,
+  });
   const url = new URL((await stage.launch('console', '--portal', file, '--files', files)).url);
   if (host)
     await stage.launch('serve', '--host', '--portal', url.origin, '--as', EXCHANGE, ...(host === true ? [] : host));

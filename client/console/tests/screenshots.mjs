@@ -63,6 +63,9 @@ try {
   await become('X-SECTOR-AUTHORITY', 'shop');
   await market.askForReviews();
   await clerk.visit('inbox?kind=grade');
+  // Opening the bell makes it count at once, and the second click closes it.
+  await clerk.click(/^Your tasks/);
+  await clerk.click(/^Your tasks: [1-9]/);
   await shoot('inbox', 400);
   await become('X-SECRECY-AUTHORITY', `product/${market.codes.wind}?tab=record`);
   await shoot('approval', 1000);

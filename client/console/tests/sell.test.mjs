@@ -141,6 +141,18 @@ test('a refused listing keeps its terms for the correction', async () => {
   const [{ id }] = (await stage.play('get', [`/v1/market/listings?asset=${asset}`])).listings;
   await stage.play('do', ['X-DATA-EXCHANGE', 'change_listing'], { listing: id, change: 'DELIST', reason: 'too dear' });
   await seller.sees('The last listing was refused');
+  await seller.page
+    .getByRole('banner')
+    .locator('[aria-current=page]', { hasText: 'Products' })
+    .waitFor({ state: 'attached' });
+  assert.deepEqual(await seller.main.locator('[data-test=sale]').getByRole('button').allInnerTexts(), [
+    'Put it on sale',
+  ]);
+  await seller.visit('inbox');
+  await seller.sees('The last listing was refused');
+  await seller.follow('See why');
+  await seller.sees('too dear');
+  await seller.follow('Sale');
   await seller.click('Put it on sale');
   assert.equal(await seller.form.getByLabel('VAT rate').inputValue(), '6');
   await seller.fill({ Price: '300' });

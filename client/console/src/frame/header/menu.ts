@@ -1,5 +1,5 @@
 // The names of the pages, and the reader's menu.
-import { computed } from 'vue';
+import { computed, ref } from 'vue';
 import { t } from '../language';
 import { isOffice } from '../offices';
 import { link, route } from '../route';
@@ -46,9 +46,12 @@ export const entries = computed(() => entriesFor(me.value?.roles, hasRules4() ? 
 /** Buyers, sellers and offices share the pages of products and orders, so these stay under the entry that led there. */
 const SHARED_PAGES = ['product', 'order', 'dispute', 'record'];
 const entryOf = (page: string) => entries.value.find(({ pages }) => pages.includes(page));
+/** Set by the product's page, because an address does not tell whose product it is. */
+export const showsOwnProduct = ref(false);
 export const markedPage = computed<string>((before = '') => {
   if (!SHARED_PAGES.includes(route.page)) return route.page;
-  if (route.page === 'product' && ['sale', 'customers'].includes(route.query.tab)) return 'products';
+  if (route.page === 'product' && (showsOwnProduct.value || ['sale', 'customers'].includes(route.query.tab)))
+    return 'products';
   if (before !== 'shop' && entryOf(before)) return before;
   return route.page === 'order' ? 'purchases' : 'shop';
 });

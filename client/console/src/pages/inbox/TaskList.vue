@@ -1,7 +1,7 @@
 <!-- What waits for the signed-in organisation. The node searches, counts and pages, so no task is out of reach. -->
 <script setup lang="ts">
 import { computed, ref, watch } from 'vue';
-import { count, language, NoticeBar, route, t, useLoad, type TablesOf } from '../../frame';
+import { count, language, NoticeBar, route, t, useLoad } from '../../frame';
 import RequestTask from '../../shared/accounts/RequestTask.vue';
 import ActionButtons from '../../shared/forms/ActionButtons.vue';
 import PagedList from '../../shared/lists/PagedList.vue';
@@ -10,9 +10,10 @@ import { errandTitle, errandWords, isErrand, loadErrands } from '../../shared/no
 import { counted } from '../../shared/notices/waiting';
 import { bulkActions, isForBulk } from './actions/bulk';
 import ErrandRow from './ErrandRow.vue';
+import { loadTaskPage, type TaskPage } from './task-page';
 import TaskFilters, { type KindCount, type TaskFilter } from './TaskFilters.vue';
 import TaskRow from './TaskRow.vue';
-import { isRequest, kindName, taskHeading, type Kind, type Task } from './tasks';
+import { isRequest, kindName, taskHeading } from './tasks';
 
 const PAGE_TASKS = 50;
 /** So few tasks need no search. */
@@ -27,8 +28,9 @@ const isErrandKind = computed(() => isErrand(filter.value.kind));
 const tasks = usePages(
   '/v1/waiting',
   () => ({ ...filter.value, kind: isErrandKind.value ? '' : filter.value.kind, lang: language.value }),
-  (answer: TablesOf<[Task, Kind & Omit<KindCount, 'name'>]>) => answer.tables[0].rows,
+  (answer: TaskPage) => answer.tables[0].rows,
   PAGE_TASKS,
+  loadTaskPage,
 );
 const atPortal = useLoad(loadErrands);
 // An errand has neither a sector nor a deadline.

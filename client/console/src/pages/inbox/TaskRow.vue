@@ -2,6 +2,7 @@
 <script setup lang="ts">
 import { computed } from 'vue';
 import { dateTime, hasPassed, link, money, PartyName, relative, t, useLoad, visible } from '../../frame';
+import { publisherName } from '../../frame/names';
 import { applicationLink } from '../../shared/accounts/application';
 import { loadApplications } from '../../shared/accounts/open-applications';
 import DisputeSummary from '../../shared/disputes/DisputeSummary.vue';
@@ -15,12 +16,12 @@ import {
   isDispute,
   isFileRequest,
   kindName,
-  kindSentence,
-  loadIsBuyer,
+  loadBackground,
   taskActions,
   taskDetail,
   taskHeading,
   taskLink,
+  taskSentence,
   type Task,
 } from './tasks';
 
@@ -33,7 +34,7 @@ const filed = useLoad(async () =>
     ({ purpose, application }) => purpose === 'join' && application.organisation.id === task.subject,
   ),
 );
-const isBuyer = useLoad(() => loadIsBuyer(task));
+const background = useLoad(() => loadBackground(task));
 const linkLabel = computed(() => {
   if (task.kind === 'step') return t('继续办理', 'Take the next step');
   return task.kind === 'negotiate' ? t('前往答复', 'Answer') : t('详情', 'Details');
@@ -49,7 +50,7 @@ const linkLabel = computed(() => {
       </h2>
       <h2 v-else :translate="heading.isName ? 'no' : undefined">{{ heading.words }}</h2>
       <RequestWords v-if="isFileRequest(task) && question.data" :request="question.data" />
-      <p v-else>{{ kindSentence(task.kind) || (task.sentence_zh ?? task.sentence) }}</p>
+      <p v-else>{{ taskSentence(task, background.data) }}</p>
     </template>
     <p v-if="task.kind === 'referral'" translate="no">{{ visible(task.about ?? '') }}</p>
     <p class="desk-facts">
@@ -57,7 +58,7 @@ const linkLabel = computed(() => {
       <span v-if="taskDetail(task)">{{ taskDetail(task) }}</span>
       <PartyName v-if="question.data" :id="question.data.statement.signer" />
       <span v-else-if="task.publisher && task.subject === task.asset" translate="no">{{
-        visible(task.publisher)
+        publisherName(task.publisher, task.subject)
       }}</span>
       <template v-if="task.deadline">
         <span v-if="hasPassed(task.deadline)" class="badge bad">{{ t('已逾期', 'Overdue') }}</span>
@@ -73,11 +74,16 @@ const linkLabel = computed(() => {
   </div>
   <div class="doing">
     <strong v-if="task.amount" class="desk-price">{{ money(task.amount, task.currency) }}</strong>
-    <ActionButtons v-if="isBuyer.data !== undefined || isBuyer.error" :actions="taskActions(task, isBuyer.data)">
-      <a v-if="taskLink(task) && !isDispute(task)" :href="taskLink(task, isBuyer.data)">{{ linkLabel }}</a>
+    <ActionButtons v-if="background.data || background.error" :actions="taskActions(task, background.data)">
+      <a v-if="taskLink(task) && !isDispute(task)" :href="taskLink(task, background.data)">{{ linkLabel }}</a>
       <a v-if="task.kind === 'approve'" :href="link('product', task.asset, { tab: 'record' })">{{
         t('查看数据', 'See the data')
       }}</a>
+      <a
+        v-if="background.data?.endedListing"
+        :href="link('product', background.data.endedListing, { earlier: 1, tab: 'customers' })"
+        >{{ t('查看原因', 'See why') }}</a
+      >
       <a v-if="filed.data" :href="applicationLink(filed.data.application)">{{
         t('查看申请材料', 'See the application')
       }}</a>

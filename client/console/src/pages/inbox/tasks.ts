@@ -2,11 +2,13 @@
 import { duties } from 'virtual:vocabulary';
 import { assetTitle, editionText, link, partyName, recordLink, t, text, word } from '../../frame';
 import { withoutJargon } from '../../frame/prose';
+import { WHOLE, type Case } from '../../frame/refunds';
 import { revocationTarget } from '../../frame/revocations';
 import { appealStop } from '../../shared/assets/appeal';
 import { closeMeter } from '../../shared/calls/meters';
 import { decideComplaint } from '../../shared/disputes/actions';
-import { refer, settleDeposit } from '../../shared/disputes/remedies';
+import { loadCase } from '../../shared/disputes/dispute';
+import { awaitsPayment, carryOut, refer, settleDeposit } from '../../shared/disputes/remedies';
 import type { Action } from '../../shared/forms/form';
 import * as decisions from '../../shared/governance/decisions';
 import { vote } from '../../shared/governance/votes';
@@ -16,6 +18,7 @@ import { accept, cancel, complain, deliver, settle } from '../../shared/orders/a
 import { loadRecord, myId, type Negotiation, type Order } from '../../shared/records/records';
 import { ANSWER_FORM } from '../../shared/records/statements';
 import { answerRequest, CONSENT_FORM } from '../../shared/reviews/file-requests';
+import { endedListingText, loadWay } from '../../shared/selling/way';
 import { attest } from '../../shared/statements/statement';
 import { answerAgreement, decideBreach } from './actions/agreements';
 import { custodyActions, custodyLink } from './actions/bank';
@@ -45,11 +48,13 @@ export interface Task extends Kind {
   sentence: string;
   sentence_zh?: string;
   command: string;
+  /** The row of a complaint also stands for its referral. */
+  mayRefer?: boolean;
 }
 
 export const kindName = ({ kind, kind_zh = '' }: Kind) => withoutJargon(t(kind_zh, duties.get(kind)?.name ?? kind));
 /** Empty for a kind that a newer node has added. */
-export const kindSentence = (kind: string) => withoutJargon(text(duties.get(kind)?.sentence));
+const kindSentence = (kind: string) => withoutJargon(text(duties.get(kind)?.sentence));
 
 /** Only the command carries a task's details, such as the kind of review. */
 export const flagOf = ({ command }: Task, name: string) => new RegExp(`--${name} (\\S+)`).exec(command)?.[1] ?? '';
@@ -60,13 +65,38 @@ export const isDispute = ({ kind }: Task) => ON_DISPUTE_PAGE.includes(kind);
 export const isRequest = (task: Task) => formOf(task) === ANSWER_FORM;
 export const isFileRequest = (task: Task) => formOf(task) === CONSENT_FORM;
 
-/** For the few kinds that both sides of a trade get, and that differ between them. */
-export async function loadIsBuyer({ kind, subject }: Task): Promise<boolean> {
-  if (kind === 'negotiate') return (await loadRecord<Negotiation>(`negotiation/${subject}`)).consumer === myId();
-  return kind === 'settle-deposit' && (await loadRecord<Order>(`order/${subject}`)).buyer === myId();
+/** What the node's row leaves out, for the few kinds whose words or buttons depend on it. */
+interface Background {
+  isBuyer?: boolean;
+  /** The case whose final ruling this task pays. */
+  ruled?: Case;
+  endedListing?: string;
 }
 
-export function taskActions(task: Task, isBuyer = false): Action[] {
+/** The row names its step only by this title. */
+const OFFER_TITLE = 'Listing';
+
+export async function loadBackground({ kind, subject, title }: Task): Promise<Background> {
+  if (kind === 'negotiate')
+    return { isBuyer: (await loadRecord<Negotiation>(`negotiation/${subject}`)).consumer === myId() };
+  if (kind === 'settle-deposit') return { isBuyer: (await loadRecord<Order>(`order/${subject}`)).buyer === myId() };
+  if (kind === 'step' && title === OFFER_TITLE) return { endedListing: (await loadWay(subject)).last_listing?.id };
+  if (kind !== 'refund' && kind !== 'settle') return {};
+  const found = await loadCase(subject);
+  // An order that cannot be settled is refunded in full, whatever the ruling says.
+  const isAsRuled = (kind === 'refund') === (found.ruling?.refund_basis_points === WHOLE);
+  return awaitsPayment(found) && isAsRuled ? { ruled: found } : {};
+}
+
+export function taskSentence(task: Task, { ruled, endedListing }: Background = {}): string {
+  if (ruled) return t('执行裁定后，款项即按裁定付出。', 'The money is paid as soon as you carry out the ruling.');
+  if (endedListing) return endedListingText();
+  const sentence = kindSentence(task.kind) || (task.sentence_zh ?? task.sentence);
+  return task.mayRefer ? sentence + t('', ' ') + kindSentence('refer') : sentence;
+}
+
+export function taskActions(task: Task, { isBuyer, ruled }: Background = {}): Action[] {
+  if (ruled) return [carryOut(ruled)];
   const { kind, subject } = task;
   const flag = (name: string) => flagOf(task, name);
   // Nobody should decide a dispute without its page.
@@ -85,6 +115,7 @@ export function taskActions(task: Task, isBuyer = false): Action[] {
     deliver: () => [deliver(subject), cancel(subject)],
     accept: () => [accept(subject), complain(subject)],
     complaint: () => decideComplaint(subject),
+    complained: () => (task.mayRefer ? [refer(subject)] : []),
     refer: () => [refer(subject)],
     'settle-deposit': () => [settleDeposit(subject, isBuyer)],
     'deposit-ends': () => [complain(subject)],
@@ -139,7 +170,7 @@ function stopLink(stop: string): string {
   return ['statement', 'listing', 'organisation'].includes(kind) ? recordLink(stop) : recordLink(`asset/${code}`);
 }
 
-export function taskLink(task: Task, isBuyer = false): string | undefined {
+export function taskLink(task: Task, { isBuyer }: Background = {}): string | undefined {
   const { kind, subject, command } = task;
   if (isDispute(task)) return link('dispute', subject);
   const special = customerLink(task) ?? keyLink(kind, subject) ?? custodyLink(kind, subject);

@@ -1,8 +1,8 @@
 <!-- The one page of a product, from its registration on. Each reader gets the tabs that it has a use for. -->
 <script setup lang="ts">
-import { computed, defineAsyncComponent } from 'vue';
+import { computed, defineAsyncComponent, watchEffect } from 'vue';
 import { link, LoadState, me, PageTabs, route, sectorName, SignInPrompt, t, text, useLoad } from '../../frame';
-import { titles } from '../../frame/header/menu';
+import { showsOwnProduct, titles } from '../../frame/header/menu';
 import ActionDialog from '../../shared/forms/ActionDialog.vue';
 import OfferTab from './OfferTab.vue';
 import { isListingId, loadSubject } from './subject';
@@ -23,6 +23,10 @@ const isReader = (party?: string) => Boolean(party) && party === me.value?.id;
 const sells = computed(() => isReader(product.value?.listing.seller));
 const manages = computed(() => sells.value || isReader(product.value?.listing.terms.exchange));
 const isOwn = computed(() => sells.value || asset.value?.asset.owners.some((one) => isReader(one.organisation)));
+watchEffect((onCleanup) => {
+  showsOwnProduct.value = Boolean(isOwn.value);
+  onCleanup(() => (showsOwnProduct.value = false));
+});
 
 const tabs = computed(() =>
   [

@@ -21,7 +21,7 @@ import { myId } from '../records/records';
 import { isUndecided, loadCase, outcomeText, sittingPanel, stageOf } from './dispute';
 import { withEvidence } from './evidence';
 import { refundFields, refundPreview } from './opinion';
-import { hasRemedy, remedyActions } from './remedies';
+import { carryOut, hasRemedy, remedyActions } from './remedies';
 
 const SEATS_MIN = 3;
 
@@ -127,7 +127,7 @@ function stageActions(found: Case, isOwner: boolean): Action[] {
     case 'CLOSED':
       return mayPay && order.status === 'DELIVERY_ACCEPTED' ? [pay(t('结算', 'Settle'), false)] : [];
     case 'FINAL':
-      return mayPay ? [pay(t('执行裁定', 'Carry out the ruling'), ruling?.refund_basis_points === WHOLE)] : [];
+      return mayPay ? [carryOut(found)] : [];
     case 'DECIDED':
       return (found.remedies ? hasRemedy(found, 'appeal') : isSide || (isOwner && ruling?.refund_basis_points))
         ? [action(t('申诉', 'Appeal'), () => pleaForm('dispute-appeal', order.id, note))]

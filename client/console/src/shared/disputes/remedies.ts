@@ -1,8 +1,9 @@
 // The remedies of rules version 4. The node says which of them the reader has.
 import { t } from '../../frame';
-import type { Case } from '../../frame/refunds';
+import { WHOLE, type Case } from '../../frame/refunds';
 import { action, just, primary, withReason, type Action } from '../forms/form';
 import { myId } from '../records/records';
+import { stageOf } from './dispute';
 
 export const hasRemedy = ({ remedies = [] }: Case, name: string) => remedies.some(({ kind }) => kind === name);
 
@@ -25,7 +26,15 @@ export const settleDeposit = (order: string, isRefund = false) =>
     just({ settle_deposit: { order } }),
   );
 
+/** Only the payment of a final ruling is left. A deposit is paid by `settleDeposit`, and may run on instead. */
+export const awaitsPayment = (found: Case) => !found.deposit && stageOf(found) === 'FINAL';
+
+export const carryOut = ({ order: { id: order }, ruling }: Case) =>
+  primary(t('执行裁定', 'Carry out the ruling'), () =>
+    just(ruling?.refund_basis_points === WHOLE ? { cancel_order: { order } } : { settle_order: { order } }),
+  );
+
 export const remedyActions = (found: Case): Action[] =>
   Object.entries({ 'settle-deposit': settleDeposit, 'refer-complaint': refer, 'withdraw-complaint': withdraw })
-    .filter(([kind]) => hasRemedy(found, kind))
+    .filter(([kind]) => hasRemedy(found, kind) && !(kind === 'withdraw-complaint' && awaitsPayment(found)))
     .map(([, make]) => make(found.order.id, found.order.buyer === myId()));

@@ -220,7 +220,7 @@ function awaitedDecision(found: Case): Beat[] {
 export function nextBeats(found: Case): Beat[] {
   const { order, ruling } = found;
   const payment = {
-    title: t('按裁定付款', 'The money is paid out'),
+    title: t('执行裁定', 'Carry out the ruling'),
     detail: t('裁定生效后，任何一方均可执行。', 'Once the ruling is final, either side can carry it out.'),
   };
   switch (stageOf(found)) {

@@ -19,6 +19,7 @@ export function usePages<Answer, Item>(
   query: () => Query,
   itemsOf: (answer: Answer) => Item[],
   size: number,
+  read: (path: string, query: Query) => Promise<Answer & { next_cursor?: string }> = get,
 ) {
   const cursors = ref<string[]>([]);
   watch(
@@ -33,7 +34,7 @@ export function usePages<Answer, Item>(
     let answer: (Answer & { next_cursor?: string }) | undefined;
     let first: Answer | undefined;
     for (let requests = 0; requests < REQUESTS_MAX && items.length < size; requests++) {
-      answer = await get<Answer & { next_cursor?: string }>(path, { ...asked, limit: size, cursor: next });
+      answer = await read(path, { ...asked, limit: size, cursor: next });
       first ??= answer;
       items.push(...itemsOf(answer));
       next = answer.next_cursor;

@@ -1,6 +1,6 @@
 // What waits for the reader, with the tasks first that its silence would decide.
 import { ref } from 'vue';
-import { get, link, type TablesOf } from '../../frame';
+import { get, getAll, link, type Query, type TablesOf } from '../../frame';
 
 const LISTED_MAX = 6;
 /** client/notices/reminders.cc reminds of the same kinds. */
@@ -51,6 +51,17 @@ async function loadPage(kind?: string) {
   return { tasks: tables[0].rows, piles: tables[1].rows };
 }
 
+/** The orders for which the node lists both a complaint and its referral. To the seller they are one task. */
+export async function loadReferable(piles: Pile[], query: Query = {}): Promise<string[]> {
+  const kinds = ['complained', 'refer'];
+  if (!kinds.every((kind) => piles.some((pile) => pile.kind === kind))) return [];
+  const ordersIn = ({ tables }: TablesOf<[WaitingTask]>) => tables[0].rows.map(({ subject }) => subject);
+  const [complained, referable] = await Promise.all(
+    kinds.map((kind) => getAll('/v1/waiting', ordersIn, { ...query, kind })),
+  );
+  return complained.filter((order) => referable.includes(order));
+}
+
 export async function loadWaiting(): Promise<Waiting> {
   const { tasks, piles } = await loadPage();
   const urgent: WaitingTask[] = [];
@@ -60,10 +71,14 @@ export async function loadWaiting(): Promise<Waiting> {
     urgent.push(...(known.length < Math.min(Number(items), LISTED_MAX) ? (await loadPage(kind)).tasks : known));
   }
   urgent.sort((one, other) => Number(one.deadline) - Number(other.deadline));
+  const referable = await loadReferable(piles);
+  const others = tasks.filter(
+    (task) => !isUrgent(task) && !(task.kind === 'complained' && referable.includes(task.subject)),
+  );
   return {
-    total: sum(piles),
+    total: sum(piles) - referable.length,
     urgent: sum(piles.filter(isUrgent)),
-    tasks: [...urgent, ...tasks.filter((task) => !isUrgent(task))].slice(0, LISTED_MAX),
+    tasks: [...urgent, ...others].slice(0, LISTED_MAX),
   };
 }
 

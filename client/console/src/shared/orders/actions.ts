@@ -4,7 +4,7 @@ import { fingerprint } from '../../frame/fingerprint';
 import { sellsOwnership, WHOLE } from '../../frame/refunds';
 import { isUndecided, stageOf } from '../disputes/dispute';
 import { withEvidence } from '../disputes/evidence';
-import { hasRemedy, remedyActions } from '../disputes/remedies';
+import { carryOut, hasRemedy, remedyActions } from '../disputes/remedies';
 import { action, just, primary, reasonField, withReason } from '../forms/form';
 import type { Action, Field, Form } from '../forms/form';
 import { myId, type Money, type Order } from '../records/records';
@@ -170,8 +170,8 @@ function stepActions(view: OrderView, verdicts: Action[]): Action[] {
     case 'COMPLAINED':
       if (view.sealed && isUndecided(view)) return [...settling, ...refund];
       if (stageOf(view) !== 'FINAL') return refund;
-      if (ruling?.refund_basis_points === WHOLE) return isBuyer || isSeller || isExchange ? [cancel(id)] : [];
-      return [...settling, ...refund];
+      if (hold && ruling?.refund_basis_points !== WHOLE) return refund;
+      return isBuyer || isSeller || isExchange ? [carryOut(view)] : [];
     case 'SETTLED': {
       if (sellsOwnership(view)) return [saveVoucher(order)];
       const mayIssue = isExchange || ((isBuyer || isSeller) && hasPassed(order.acceptance_deadline_ms));

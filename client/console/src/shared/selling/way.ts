@@ -25,6 +25,12 @@ export const isPreparation = ({ step }: Step) => ['grant', 'license', 'aggregate
 /** One signature takes all these steps. */
 export const isPartOfListing = (way: Way, step: Step) => isPlain(way) && (isPreparation(step) || step.step === 'offer');
 
+export const endedListingText = () =>
+  t(
+    '上一次挂牌已被驳回或已结束。请先查看原因，核对条件后重新签署。',
+    'The last listing was refused or has ended. See why, check the terms and sign again.',
+  );
+
 export interface SaleState {
   name: 'review' | 'on-sale' | 'to-do';
   title: string;

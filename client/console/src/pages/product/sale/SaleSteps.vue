@@ -23,7 +23,15 @@ import OfficerNotice from '../../../shared/assets/OfficerNotice.vue';
 import StopList from '../../../shared/assets/StopList.vue';
 import ActionButtons from '../../../shared/forms/ActionButtons.vue';
 import { action } from '../../../shared/forms/form';
-import { isMyTurn, isPartOfListing, isPlain, saleState, stepTitle, type Step } from '../../../shared/selling/way';
+import {
+  endedListingText,
+  isMyTurn,
+  isPartOfListing,
+  isPlain,
+  saleState,
+  stepTitle,
+  type Step,
+} from '../../../shared/selling/way';
 import { listingMoves, urgingMoves } from './moves';
 import { listActions, stepActions, type Progress } from './steps';
 
@@ -43,14 +51,12 @@ const ownListing = computed(() => {
   if (!offer || (!isPlain(way.value) && state.value.steps.includes(offer))) return [];
   return stepActions(progress, offer).map(({ label, open }) => action(label, open));
 });
+/** Beside Put it on sale, the long form would look like a second thing to do. */
+const foldsOwnListing = computed(() => moves.value.some(({ primary }) => primary));
 
 function sentenceOf(step: Step): string {
   if (step.state === 'blocked') return explain(step.refusal?.code ?? '');
-  if (isPartOfListing(way.value, step) && way.value.last_listing)
-    return t(
-      '上一次挂牌已被驳回或已结束。请先查看原因，核对条件后重新签署。',
-      'The last listing was refused or has ended. See why, check the terms and sign again.',
-    );
+  if (isPartOfListing(way.value, step) && way.value.last_listing) return endedListingText();
   if (isPartOfListing(way.value, step))
     return t(
       '审核已通过。签署后由交易中心核准，即可开始销售。',
@@ -129,8 +135,12 @@ const beats = computed(() =>
         }}
       </p>
     </template>
-    <ActionButtons v-if="may('sell')" :actions="[...moves, ...ownListing]" />
+    <ActionButtons v-if="may('sell')" :actions="foldsOwnListing ? moves : [...moves, ...ownListing]" />
     <PowerNotice v-else-if="moves.length" power="sell" />
+    <details v-if="may('sell') && foldsOwnListing && ownListing.length">
+      <summary>{{ t('更多选项', 'More options') }}</summary>
+      <ActionButtons :actions="ownListing" />
+    </details>
     <details>
       <summary>{{ t('账本记录的各环节', 'The steps that the ledger records') }}</summary>
       <StoryLine :beats="beats" />
