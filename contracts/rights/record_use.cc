@@ -17,7 +17,6 @@
 #include "contracts/odrl/odrl_constraint.h"
 #include "contracts/rights/asset_records.h"
 #include "contracts/rights/asset_rules.h"
-#include "contracts/rights/clock.h"
 #include "contracts/rights/content_verdicts.h"
 #include "contracts/rights/grant_chain.h"
 #include "contracts/rights/standing.h"
@@ -163,9 +162,7 @@ Verdict RecordUseContract::check(const Preflighted<Operation>& stage, const Read
         SANQUAN_TRY_PASS(
             require_unused_reference(view, context, kUseReference, operation.reference()));
     }
-    SANQUAN_TRY_PASS(check_use(operation, context, view, check_payment));
-    return only_awaits_its_file(view, context, operation.grant()) ? refuse(Code::kEditionStopped)
-                                                                  : kPass;
+    return check_use(operation, context, view, check_payment);
 }
 
 Outcome RecordUseContract::apply(const Checked<Operation>& stage, Overlay& overlay) {

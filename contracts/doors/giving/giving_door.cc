@@ -15,6 +15,7 @@
 #include "contracts/policy/withdrawn_content.h"
 #include "contracts/rights/asset_records.h"
 #include "contracts/rights/asset_rules.h"
+#include "contracts/rights/clock.h"
 #include "contracts/rights/content_claims.h"
 #include "contracts/rights/use_chain.h"
 #include "contracts/rights/use_payment.h"
@@ -64,7 +65,11 @@ Verdict guard_use(Passage& passage, const Written<wire::UsageRecord>& usage) {
     } else if (use.action() != wire::USE) {
         return kPass;  // an operator's work may be the remedy for a stop
     }
-    return may_take(passage.overlay, passage.context, chain, taking);
+    SANQUAN_TRY_PASS(may_take(passage.overlay, passage.context, chain, taking));
+    // ORDER: after the gate, whose refusal names the stop more exactly.
+    return only_awaits_its_file(passage.overlay, passage.context, use.grant())
+               ? refuse(Code::kEditionStopped)
+               : kPass;
 }
 
 Verdict guard_meter(Passage& passage, const Written<wire::MeterRecord>& meter) {
