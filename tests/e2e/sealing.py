@@ -1,4 +1,7 @@
-"""The sealed copy, written from docs/reference/delivery-protocol.md alone. It shares no code with the product, and is slow: 0.4 MB a second."""
+"""The sealed copy, written from docs/reference/delivery-protocol.md alone.
+
+It shares no code with the product, and is slow: 0.4 MB a second.
+"""
 
 import hashlib
 import math

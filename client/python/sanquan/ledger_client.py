@@ -178,7 +178,10 @@ class LedgerClient:
         return next(iter((await self.report("journal", **query)).values()))
 
     async def deals(self, /, **query: object) -> Table:
-        """One row for each deal (docs/reference/deals.md), such as `deals(asset=code, products=True)`. `table="parts"` gives each payee's part."""
+        """One row for each deal (docs/reference/deals.md), such as `deals(asset=code, products=True)`.
+
+        `table="parts"` gives each payee's part.
+        """
         return next(iter((await self.report("deals", **query)).values()))
 
     async def report(self, name: str, /, **query: object) -> Report:

@@ -1,4 +1,5 @@
-"""A buyer's folder of editions, in the layout of the command line (docs/reference/delivery-protocol.md), so that each continues the other's.
+"""A buyer's folder of editions, in the layout of the command line (docs/reference/delivery-protocol.md), so that each continues
+the other's.
 
 Its top level holds the files to use. Nothing in it is ever deleted.
 """

@@ -1,4 +1,5 @@
-"""A seller's delivery service, as docs/reference/delivery-protocol.md defines it: only the published address, and only with the published TLS key."""
+"""A seller's delivery service, as docs/reference/delivery-protocol.md defines it: only the published address, and only with the
+published TLS key."""
 
 import asyncio
 import math
