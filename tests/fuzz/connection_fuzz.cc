@@ -15,11 +15,13 @@
 
 namespace {
 
+bool is_upload(std::string_view target) { return target.starts_with("/up"); }
+
 // Short inputs reach these limits, and all three ways of treating a body.
 constexpr sanquan::RequestLimits kSmallLimits{.head_bytes = 512,
                                               .body_bytes = 64,
                                               .body_prefix = "/v",
-                                              .streamed_prefix = "/up",
+                                              .is_streamed = is_upload,
                                               .streamed_bytes = 1'024};
 
 struct HeardRequests {
