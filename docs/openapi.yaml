@@ -930,7 +930,7 @@ paths:
         - {name: sector, in: query, description: "The sector that its trades share", schema: {type: string}}
         - {name: party, in: query, description: "A buyer or seller in its trades", schema: {type: string}}
         - {name: asset, in: query, description: "The asset that its trades share, or one of the datasets of a combination", schema: {type: string}}
-        - {name: deals, in: query, description: "Adds the alerts about deals and editions, such as `refunded` and `stuck-series`", schema: {type: boolean, default: false}}
+        - {name: deals, in: query, description: "Adds the alerts about deals and editions, such as `refunded` and `stuck-series`. Without `party`, it also leaves out routine round trips", schema: {type: boolean, default: false}}
         - {name: custody, in: query, description: "Adds the alerts about custody accounts, `shortfall` and `missing-day`", schema: {type: boolean, default: false}}
       responses:
         "200": {$ref: "#/components/responses/Tables"}
@@ -960,7 +960,7 @@ paths:
         - {name: limit, in: query, description: "Cases per page", schema: {type: integer, minimum: 1, maximum: 500, default: 100}}
         - {name: rule, in: query, description: "The rule that raised the alert", schema: {type: string}}
         - {name: status, in: query, description: "What has been decided", schema: {type: string, enum: [open, handed-over, closed]}}
-        - {name: deals, in: query, description: "Adds the alerts about deals and editions, such as `refunded` and `stuck-series`", schema: {type: boolean, default: false}}
+        - {name: deals, in: query, description: "Adds the alerts about deals and editions, such as `refunded` and `stuck-series`. Without `party`, it also leaves out routine round trips", schema: {type: boolean, default: false}}
         - {name: currency, in: query, description: "Leaves out the alerts about other currencies", schema: {type: string}}
         - {name: sector, in: query, description: "The sector that its trades share", schema: {type: string}}
         - {name: party, in: query, description: "A buyer or seller in its trades", schema: {type: string}}
@@ -1013,7 +1013,7 @@ paths:
         - {name: sector, in: query, description: "The sector that its trades share", schema: {type: string}}
         - {name: party, in: query, description: "A buyer or seller in its trades", schema: {type: string}}
         - {name: asset, in: query, description: "The asset that its trades share, or one of the datasets of a combination", schema: {type: string}}
-        - {name: deals, in: query, description: "Adds the alerts about deals and editions, such as `refunded` and `stuck-series`", schema: {type: boolean, default: false}}
+        - {name: deals, in: query, description: "Adds the alerts about deals and editions, such as `refunded` and `stuck-series`. Without `party`, it also leaves out routine round trips", schema: {type: boolean, default: false}}
         - {name: custody, in: query, description: "Adds the alerts about custody accounts, `shortfall` and `missing-day`", schema: {type: boolean, default: false}}
       responses:
         "200": {$ref: "#/components/responses/Tables"}

@@ -90,7 +90,7 @@ class CasePage {
 
     // Returns whether to go on.
     bool take(const alerts::Alert& alert) {
-        if (!query_.asks_for(alert.rule)) {
+        if (!query_.asks_for(alert.rule) || !is_offered(alert)) {
             return true;
         }
         if (++examined_ > kCasesExaminedMax) {
@@ -121,6 +121,11 @@ class CasePage {
     [[nodiscard]] double work() const { return static_cast<double>(examined_) / kCasesPerToken; }
 
   private:
+    // A routine round trip stays in the list once a supervisor has acted on it.
+    [[nodiscard]] bool is_offered(const alerts::Alert& alert) const {
+        return alert.is_for(query_.with_deals, query_.party.has_value()) ||
+               ((query_.with_deals || query_.only_held) && !book_.case_of(alert).steps.empty());
+    }
     [[nodiscard]] bool is_full() const {
         return cases_.size() == query_.limit || bytes_ > kCaseBytesPerPageMax;
     }

@@ -40,6 +40,7 @@ struct AlertQuery {
     }
     [[nodiscard]] bool may_see(const Alert& alert) const {
         return (is_offered(alert) || rule == alert.rule) &&
+               alert.is_for(with_deals, party.has_value()) &&
                (supervised.empty() || supervised.contains(alert.sector)) &&
                (!only_combinations || alert.rule == alerts::Rule::kCombination);
     }

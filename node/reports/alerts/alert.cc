@@ -76,10 +76,16 @@ bool Alert::concerns(const std::string& code) const {
     return (' ' + asset + ' ').find(' ' + code + ' ') != std::string::npos;
 }
 
+bool Alert::is_for(bool with_deals, bool is_about_party) const {
+    return with_deals ? audience != Audience::kWithoutDeals || is_about_party
+                      : audience != Audience::kWithDeals;
+}
+
 Bytes encode_alert(const Alert& alert) {
     Bytes bytes = text_of(alert.id);
     bytes.append("\n").append(std::to_string(alert.time.value));
     bytes.append("\n").append(word_of(alert.rule));
+    bytes.append("\n").push_back(static_cast<char>(alert.audience));
     for (const auto field : kTextFields) {
         bytes.append("\n").append(alert.*field);
     }
@@ -96,14 +102,16 @@ Result<Alert> decode_alert(ByteView bytes) {
     const auto id = parse_alert_id(take());
     alert.time.value = parse_whole<std::uint64_t>(take()).value_or(0);
     const auto rule = rule_named(take());
+    const ByteView audience = take();
     for (const auto field : kTextFields) {
         alert.*field = take();
     }
-    if (!id || !rule || alert.transactions.empty() || !bytes.empty()) {
+    if (!id || !rule || audience.size() != 1 || alert.transactions.empty() || !bytes.empty()) {
         return fail(Code::kCorrupt, "a stored alert is damaged; restart the node to rebuild it");
     }
     alert.id = *id;
     alert.rule = *rule;
+    alert.audience = static_cast<Audience>(audience.front());
     return alert;
 }
 

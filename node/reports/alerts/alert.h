@@ -38,6 +38,13 @@ struct AlertId {
 std::string text_of(const AlertId& id);
 std::optional<AlertId> parse_alert_id(std::string_view text);
 
+// Requests with deals=true get the round trips that other customers' purchases do not explain. The others get what they always got.
+enum class Audience : char {
+    kEverybody = 'e',
+    kWithoutDeals = 'o',  // a routine round trip
+    kWithDeals = 'w',     // a suspicious one, in the period after a routine one of the same parties
+};
+
 // Figures are decimal, lists are separated by spaces, and what does not apply is empty.
 struct Alert {
     AlertId id;
@@ -57,10 +64,13 @@ struct Alert {
     std::string transactions;
     std::string day =
         {};  // of a custody account: "2026-11-02", or "2026-11-02/2026-11-04" for several
+    Audience audience = Audience::kEverybody;
 
     bool operator==(const Alert&) const = default;
     [[nodiscard]] bool names(const std::string& organisation) const;
     [[nodiscard]] bool concerns(const std::string& code) const;
+    // Whoever looks into a party also gets its routine round trips.
+    [[nodiscard]] bool is_for(bool with_deals, bool is_about_party) const;
 };
 
 Bytes encode_alert(const Alert& alert);

@@ -87,7 +87,7 @@ void Detector::inspect_trade(Inspection& now) {
         deals_.forget(now);
         std::erase_if(reported_, [&](const auto& one) { return !now.is_recent(one.second); });
     }
-    round_trips_.inspect(now);
+    round_trips_.inspect(now, relations_);
     prices_.inspect(now);
     dormancy_.inspect(now);
     relations_.inspect(now);
@@ -114,6 +114,7 @@ Alert Detector::make_alert(const Inspection& now, const Finding& finding) const 
     alert.id = {now.trade.place, number_of(finding)};
     alert.time = now.trade.time;
     alert.rule = finding.rule;
+    alert.audience = finding.audience;
     alert.asset = ids_[common_name(finding.trades, &Trade::asset)];
     alert.party = ids_[finding.party];
     // A party's silence is a fact about all sectors, and so is that it has never paid.

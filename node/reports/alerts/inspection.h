@@ -40,6 +40,7 @@ struct Finding {
     std::optional<Amount> amount = {};    // by default the newest trade's price
     std::optional<Amount> compared = {};  // by default the first trade's price
     std::string owner = {};               // a further party, which the trades need not name
+    Audience audience = Audience::kEverybody;
 };
 
 // When each rule last reported each pair of names.

@@ -18,22 +18,21 @@ void remember(Trades& sales, const Trade& trade) {
     sales.push_back(trade);
 }
 
-void report_circle(Inspection& now, Trades circle, std::size_t parties) {
+// Succeeds if the round has a step that was not reported within the period.
+bool claim_round(Inspection& now, Rule rule, const Trades& round) {
     bool is_new = false;
-    for (const Trade& sale : circle) {
-        is_new = now.claim(Rule::kCircle, sale.seller, sale.buyer) || is_new;
+    for (const Trade& sale : round) {
+        is_new = now.claim(rule, sale.seller, sale.buyer) || is_new;
     }
-    if (is_new) {
-        now.findings.push_back({Rule::kCircle, &Thresholds::period_ms, std::move(circle), parties});
-    }
+    return is_new;
 }
 
-// `sales` are the asset's, ending with the newest. Returns whether they form a circle.
-bool find_return(Inspection& now, const Trades& sales) {
+// `sales` are the asset's, ending with the newest. Returns those that form a circle, if any do.
+Trades find_return(Inspection& now, const Trades& sales) {
     const auto left =
         std::ranges::find(sales.rbegin(), sales.rend(), now.trade.buyer, &Trade::seller);
     if (left == sales.rend()) {
-        return false;
+        return {};
     }
     Trades trip(std::prev(left.base()), sales.end());
     if (now.age_ms(left->time) <= now.limits.return_ms &&
@@ -41,15 +40,7 @@ bool find_return(Inspection& now, const Trades& sales) {
         now.findings.push_back(
             {Rule::kReturn, &Thresholds::return_ms, trip, trip.size(), now.trade.buyer});
     }
-    if (trip.size() < 3 || !now.is_recent(left->time)) {
-        return false;
-    }
-    std::set<Name> sellers;
-    for (const Trade& sale : trip) {
-        sellers.insert(sale.seller);
-    }
-    report_circle(now, std::move(trip), sellers.size());
-    return true;
+    return trip.size() >= 3 && now.is_recent(left->time) ? trip : Trades();
 }
 
 void find_to_and_fro(Inspection& now, const Trades& sales) {
@@ -90,38 +81,56 @@ Trades circle_of(const std::vector<Link>& links, std::size_t at, const Trade& cl
 
 }  // namespace
 
-void RoundTrips::inspect(Inspection& now) {
+void RoundTrips::inspect(Inspection& now, const Relations& relations) {
     const Trade& trade = now.trade;
     if (trade.seller == 0 || trade.buyer == 0 || trade.seller == trade.buyer) {
         return;
     }
-    bool is_circle = false;
+    Trades circle;
     if (trade.kind == journal::Kind::kSale) {
         Trades& sales = by_asset_[trade.asset];
         remember(sales, trade);
-        is_circle = find_return(now, sales);
+        circle = find_return(now, sales);
         find_to_and_fro(now, sales);
     }
-    find_mutual(now);
-    if (!is_circle) {
-        find_circle(now);
-    }
+    report(now, Rule::kMutual, find_mutual(now), relations);
+    report(now, Rule::kCircle, circle.empty() ? find_circle(now) : std::move(circle), relations);
+    customers_.remember(trade);
     remember(by_seller_[trade.seller], trade);
     by_pair_.insert_or_assign({trade.seller, trade.buyer}, trade);
 }
 
-void RoundTrips::find_mutual(Inspection& now) const {
-    const auto back = by_pair_.find({now.trade.buyer, now.trade.seller});
-    const auto [first, second] = std::minmax(now.trade.seller, now.trade.buyer);
-    if (back != by_pair_.end() && now.is_recent(back->second.time) &&
-        now.claim(Rule::kMutual, first, second)) {
-        now.findings.push_back(
-            {Rule::kMutual, &Thresholds::period_ms, {back->second, now.trade}, 2});
+// Suspicious round trips have claims of their own, or a routine one would hide them for a period.
+void RoundTrips::report(Inspection& now, Rule rule, Trades round, const Relations& relations) {
+    if (round.empty()) {
+        return;
+    }
+    const bool is_first = claim_round(now, rule, round);
+    const bool is_routine = customers_.explain(round, now.limits, relations);
+    Inspection strictly{now.trade, now.limits, suspicious_};
+    const bool is_first_suspicious = !is_routine && claim_round(strictly, rule, round);
+    if (!is_first && !is_first_suspicious) {
+        return;
+    }
+    std::set<Name> sellers;
+    for (const Trade& sale : round) {
+        sellers.insert(sale.seller);
+    }
+    now.findings.push_back({rule, &Thresholds::period_ms, std::move(round), sellers.size()});
+    if (is_routine || !is_first) {
+        now.findings.back().audience = is_routine ? Audience::kWithoutDeals : Audience::kWithDeals;
     }
 }
 
+Trades RoundTrips::find_mutual(const Inspection& now) const {
+    const auto back = by_pair_.find({now.trade.buyer, now.trade.seller});
+    return back != by_pair_.end() && now.is_recent(back->second.time)
+               ? Trades{back->second, now.trade}
+               : Trades();
+}
+
 // Every busy market has circles of unrelated sales, so the search follows only similar prices.
-void RoundTrips::find_circle(Inspection& now) const {
+Trades RoundTrips::find_circle(const Inspection& now) const {
     const Trade& trade = now.trade;
     const Amount spread =
         trade.price.share_rounded_up(static_cast<std::uint32_t>(now.limits.circle_spread));
@@ -143,8 +152,7 @@ void RoundTrips::find_circle(Inspection& now) const {
                 continue;
             }
             if (sale->buyer == trade.seller && at != 0) {
-                report_circle(now, circle_of(links, at, *sale), link.length + 1);
-                return;
+                return circle_of(links, at, *sale);
             }
             const auto has_buyer = [&](const Link& one) { return one.sale->buyer == sale->buyer; };
             if (sale->buyer != trade.seller && links.size() < kSearchedPartiesMax &&
@@ -153,6 +161,7 @@ void RoundTrips::find_circle(Inspection& now) const {
             }
         }
     }
+    return {};
 }
 
 void RoundTrips::forget(const Inspection& now) {
@@ -162,6 +171,8 @@ void RoundTrips::forget(const Inspection& now) {
     std::erase_if(by_seller_,
                   [&](const auto& one) { return !now.is_recent(one.second.back().time); });
     std::erase_if(by_pair_, [&](const auto& one) { return !now.is_recent(one.second.time); });
+    std::erase_if(suspicious_, [&](const auto& one) { return !now.is_recent(one.second); });
+    customers_.forget(now);
 }
 
 }  // namespace sanquan::alerts

@@ -4,23 +4,28 @@
 #include <map>
 #include <utility>
 
+#include "node/reports/alerts/customers.h"
 #include "node/reports/alerts/inspection.h"
 
 namespace sanquan::alerts {
 
 class RoundTrips {
   public:
-    void inspect(Inspection& now);
+    void inspect(Inspection& now, const Relations& relations);
     // Drops the trades that are too old to be part of a pattern.
     void forget(const Inspection& now);
 
   private:
-    void find_mutual(Inspection& now) const;
-    void find_circle(Inspection& now) const;
+    // Each returns the trades of the round trip that the newest one closes, or none.
+    [[nodiscard]] Trades find_mutual(const Inspection& now) const;
+    [[nodiscard]] Trades find_circle(const Inspection& now) const;
+    void report(Inspection& now, Rule rule, Trades round, const Relations& relations);
 
     std::map<Name, Trades> by_asset_;  // sales of ownership
     std::map<Name, Trades> by_seller_;
     std::map<std::pair<Name, Name>, Trade> by_pair_;  // the last from seller to buyer
+    Customers customers_;
+    Reported suspicious_;  // like Inspection::reported, without the routine round trips
 };
 
 }  // namespace sanquan::alerts

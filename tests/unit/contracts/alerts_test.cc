@@ -100,6 +100,37 @@ TEST_CASE_METHOD(WatchedMarket, "mutual sales need both directions within the pe
     CHECK(found(Rule::kMutual, &Alert::sector) == ";");
 }
 
+TEST_CASE_METHOD(WatchedMarket, "only outsiders who paid as much make mutual purchases routine") {
+    row.kind = journal::Kind::kSettlement;
+    // A sells rain and B sells wind. Each has two further customers.
+    const auto audience_after = [&](const char* first, const char* second, std::uint64_t price) {
+        wait(limits.return_ms);
+        sell("AX", 100, "rain");
+        sell("AY", 100, "rain");
+        sell(first, price, "wind");
+        sell(second, price, "wind");
+        sell("AB", 100, "rain");
+        all.clear();
+        sell("BA", 100, "wind");
+        REQUIRE(found(Rule::kMutual) == "A B;");
+        return std::ranges::find(all, Rule::kMutual, &Alert::rule)->audience;
+    };
+    CHECK(audience_after("BX", "BY", 90) == Audience::kWithoutDeals);
+    sell("BA", 5'000, "junk");
+    CHECK(found(Rule::kMutual) == "A B;A B;");
+    CHECK(all.back().audience == Audience::kWithDeals);
+    CHECK(audience_after("BX", "BY", 89) == Audience::kEverybody);
+    CHECK(audience_after("BX", "BX", 100) == Audience::kEverybody);
+
+    journal::Row shares;
+    shares.kind = journal::Kind::kShares;
+    shares.subject = shares.seller = "Z";
+    shares.buyer = "B";
+    shares.detail = "6000/10000";
+    detector.inspect(shares, limits);
+    CHECK(audience_after("BX", "BZ", 100) == Audience::kEverybody);
+}
+
 TEST_CASE_METHOD(WatchedMarket, "a large stake relates parties until it is sold") {
     const auto transfer = [&](const char* company, const char* seller, const char* buyer,
                               const char* part) {

@@ -447,6 +447,11 @@ TEST_CASE("The alerts find planted abuses in an honest market") {
     std::set<std::string> found;
     std::uint64_t false_alerts = 0;
     for (const alerts::Alert& alert : market.raised()) {
+        // These are the alerts that a regulator sees. A combination is a count for the secrecy authority, and comes only on request.
+        if (!alert.is_for(/*with_deals=*/true, /*is_about_party=*/false) ||
+            alert.rule == alerts::Rule::kCombination) {
+            continue;
+        }
         const auto abuse =
             std::ranges::find_if(abuses, [&](const Abuse& one) { return alert.names(one.party); });
         const std::string rule(word_of(alert.rule));
@@ -461,11 +466,17 @@ TEST_CASE("The alerts find planted abuses in an honest market") {
         std::cout << what << ": " << count << '\n';
     }
     CHECK(found.size() == abuses.size());
-    // These three released rules miss the aim, and must keep their answers. They may not get worse.
-    CHECK(tally["false mutual"] <= 287);
-    CHECK(tally["false circle"] <= 14);
-    CHECK(tally["false combination"] <= 415);
-    false_alerts -= tally["false mutual"] + tally["false circle"] + tally["false combination"];
+    // Programs that do not ask for deals keep their answers.
+    const auto released = [&](alerts::Rule rule) {
+        return std::ranges::count_if(market.raised(), [&](const alerts::Alert& alert) {
+            return alert.rule == rule && alert.is_for(false, false) &&
+                   std::ranges::none_of(abuses,
+                                        [&](const Abuse& one) { return alert.names(one.party); });
+        });
+    };
+    CHECK(released(alerts::Rule::kMutual) == 287);
+    CHECK(released(alerts::Rule::kCircle) == 14);
+    CHECK(released(alerts::Rule::kCombination) == 415);
     CHECK(false_alerts <= kDeals / 200);
 }
 
