@@ -159,3 +159,11 @@ groups:
         for: 1m
         labels: {severity: warning}
         annotations: {summary: "{{ $labels.instance }} has not read its whole stock for 30 days"}
+  # This needs Prometheus's node exporter on each machine, with its collector for systemd.
+  - name: sanquan-jobs
+    rules:
+      - alert: SanquanJobFailed
+        expr: node_systemd_unit_state{name=~"sanquan-.*(backup|mirror|watch).*", state="failed"} == 1
+        for: 5m
+        labels: {severity: warning}
+        annotations: {summary: "{{ $labels.name }} failed on {{ $labels.instance }}; run journalctl -u {{ $labels.name }} there"}

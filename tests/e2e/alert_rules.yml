@@ -334,3 +334,15 @@ tests:
         exp_alerts:
           - exp_labels: {job: services-sanquan, severity: warning, instance: a}
             exp_annotations: {summary: "a has not read its whole stock for 30 days"}
+  - interval: 1m
+    input_series:
+      - {series: 'node_systemd_unit_state{instance="a",name="sanquan-node-backup@one.service",state="failed"}', values: 0+0x20 1+0x20}
+      - {series: 'node_systemd_unit_state{instance="a",name="sanquan-backup.service",state="inactive"}', values: 1+0x40}
+      - {series: 'node_systemd_unit_state{instance="a",name="other-backup.service",state="failed"}', values: 1+0x40}
+    alert_rule_test:
+      - {alertname: SanquanJobFailed, eval_time: 20m, exp_alerts: []}
+      - alertname: SanquanJobFailed
+        eval_time: 30m
+        exp_alerts:
+          - exp_labels: {severity: warning, instance: a, name: sanquan-node-backup@one.service, state: failed}
+            exp_annotations: {summary: "sanquan-node-backup@one.service failed on a; run journalctl -u sanquan-node-backup@one.service there"}
