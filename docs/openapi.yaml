@@ -4042,6 +4042,8 @@ components:
         payments_left_off: {type: boolean}
         trades: {type: array, items: {$ref: "#/components/schemas/Trade"}, description: "For members: the newest 100 sales, settlements and paid uses, as far as the journal shows them to the caller"}
         trades_left_off: {type: boolean}
+        refunds: {type: array, items: {$ref: "#/components/schemas/Trade"}, description: "For members: what sellers gave back of settled orders, newest first. `price` is the refunded sum"}
+        refunds_left_off: {type: boolean}
     ContentMatch:
       type: object
       required: [asset, title, owners, standing]

@@ -83,6 +83,17 @@ def provenance(market):
         expect(f"{start} leads to {asset}, not {found}", found == asset)
 
 
+def refunds(market):
+    market.do(market.operator, "refund_order", reference="goodwill", order=market.orders[0], money=cny(1_234))
+    ask = ["asset", "provenance", market.product]
+    market.shows([*ask, "--as", market.buyer], "refunded  CNY 12.34")
+    product = market.answer(*ask, "--as", market.buyer)["nodes"][0]
+    expect(f"the refund stands beside the trades: {product['refunds']}",
+           (len(product["trades"]), [one["subject"] for one in product["refunds"]]) == (LICENCES, market.orders[:1]))
+    stranger = market.answer(*ask, "--as", market.member("onlooker"))["nodes"][0]
+    expect(f"a stranger sees no refund: {stranger}", not stranger["refunds"])
+
+
 def states(market):
     market.shows(["market", "list"], "LISTED", "CNY 100.00", "3 d")
     before = str(market.network.height(market.network.validators))
@@ -142,6 +153,7 @@ def queries(bin_dir):
         rights(market)
         provenance(market)
         check_trace(market)
+        refunds(market)
         states(market)
         events_ahead(network)
         network.agreed()

@@ -27,6 +27,7 @@ void add_trade_lines(const Context& context, const api::Trade& trade,
     std::string line = graph_field(context, "time_ms", std::to_string(trade.time_ms())) + "  ";
     line += kind == "sale"         ? context.say("ownership sold", "所有权转让")
             : kind == "settlement" ? context.say("order settled", "订单结算")
+            : kind == "refund"     ? context.say("refunded", "退款")
                                    : context.say("use paid", "付费使用");
     line += trade.has_price() ? "  " + value_text(context, "price", trade.price().json()) : "";
     line += trade.has_subject() ? "  " + graph_field(context, "subject", trade.subject()) : "";
@@ -121,12 +122,17 @@ std::vector<std::string> asset_lines(const Context& context, const GraphAsset& a
                                         graph_field(context, "organisation", step.operator_())));
         }
     }
-    const auto trades = entry.trades();
-    for (std::size_t i = 0; i < std::min(trades.size(), trades_max); ++i) {
-        add_trade_lines(context, trades[i], lines);
+    for (const auto& rows : {entry.trades(), entry.refunds()}) {
+        for (std::size_t i = 0; i < std::min(rows.size(), trades_max); ++i) {
+            add_trade_lines(context, rows[i], lines);
+        }
     }
     const std::string code = visible(asset.code);
-    if (trades.size() > trades_max || entry.trades_left_off()) {
+    if (entry.refunds().size() > trades_max || entry.refunds_left_off()) {
+        lines.push_back(context.say("all refunds: sanquan deals --asset {0}",
+                                    "全部退款：sanquan deals --asset {0}", code));
+    }
+    if (entry.trades().size() > trades_max || entry.trades_left_off()) {
         lines.push_back(context.say("all trades: sanquan trades --asset {0}",
                                     "全部交易：sanquan trades --asset {0}", code));
     }

@@ -127,25 +127,37 @@ void Lineage::add_trades(const std::string& code, json::object& shown) {
         return;
     }
     using journal::Kind;
+    add_rows(code, {Kind::kSale, Kind::kSettlement, Kind::kPaidUse}, "trades", trades_, shown);
+    add_rows(code, {Kind::kRefund}, "refunds", refunds_, shown);
+}
+
+void Lineage::add_rows(const std::string& code, std::vector<journal::Kind> kinds,
+                       const std::string& name, std::size_t& total, json::object& shown) {
     const journal::Filter filter{
         .to = to_,
-        .kinds = {Kind::kSale, Kind::kSettlement, Kind::kPaidUse},
+        .kinds = std::move(kinds),
         .party = sees_any_asset(now_, {code}, viewer_) ? "" : viewer_->organisation,
         .asset = code,
         .descending = true};
-    json::array trades;
+    json::array rows;
+    std::size_t read = 0;
     bool is_full = false;
     const auto take = [&](const journal::Row& row) {
-        is_full = trades.size() == kTradesPerAssetMax || trades_ == kLineageTradesMax;
-        if (!is_full) {
-            trades.push_back(lineage_trade_json(row));
-            ++trades_;
+        is_full = read == kTradesPerAssetMax || total == kLineageTradesMax;
+        if (is_full) {
+            return false;
         }
-        return !is_full;
+        ++read;
+        ++total;
+        // What went back from escrow was never paid, so no trade shows it.
+        if (row.is_trade() || row.operation == "refund_order") {
+            rows.push_back(lineage_trade_json(row));
+        }
+        return true;
     };
     has_journal_ = has_journal_ && visible_->walk(filter, take).has_value();
-    shown["trades"] = std::move(trades);
-    shown["trades_left_off"] = is_full || !has_journal_;
+    shown[name] = std::move(rows);
+    shown[name + "_left_off"] = is_full || !has_journal_;
 }
 
 double Lineage::work() const {

@@ -28,7 +28,7 @@ class Lineage {
 
     // Adds `descendants`, nearest first, and `descendants_left_off`.
     void add_descendants(const std::string& code, boost::json::object& body);
-    // Adds `trades`, newest first, and `trades_left_off`. An anonymous caller gets neither.
+    // Adds `trades` and `refunds`, newest first, each with its `_left_off`. An anonymous caller gets none of them.
     void add_trades(const std::string& code, boost::json::object& shown);
 
     // For Answer::work.
@@ -36,6 +36,8 @@ class Lineage {
 
   private:
     boost::json::object product_json(const std::string& code);
+    void add_rows(const std::string& code, std::vector<journal::Kind> kinds,
+                  const std::string& name, std::size_t& total, boost::json::object& shown);
 
     const journal::Journal& all_;
     StateSnapshot now_;
@@ -44,7 +46,8 @@ class Lineage {
     EffectiveStatus status_;
     std::optional<VisibleJournal> visible_;
     std::size_t derivations_ = 0;  // read so far
-    std::size_t trades_ = 0;       // shown so far
+    std::size_t trades_ = 0;
+    std::size_t refunds_ = 0;
     // The state answers for the sources even where the journal is pruned or still being built.
     bool has_journal_ = true;
 };

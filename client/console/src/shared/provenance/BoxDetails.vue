@@ -30,7 +30,7 @@ defineProps<{ box: Box }>();
           </tr>
         </thead>
         <tbody>
-          <tr v-for="trade in box.trades" :key="trade.id">
+          <tr v-for="trade in [...box.trades, ...box.refunds]" :key="trade.id">
             <td>
               <a :href="link('market', '', { day: 'all', asset: box.entry.code, row: trade.id })">{{
                 dateTime(trade.time_ms)

@@ -23,7 +23,9 @@ const chosenPath = computed(() =>
 const isPartial = computed(
   () =>
     props.provenance.descendants_left_off === true ||
-    picture.value.boxes.some(({ entry }) => entry.sources_left_off === true || entry.trades_left_off === true),
+    picture.value.boxes.some(({ entry }) =>
+      [entry.sources_left_off, entry.trades_left_off, entry.refunds_left_off].includes(true),
+    ),
 );
 const px = (length: number): string => `${String(length)}px`;
 
@@ -32,8 +34,14 @@ function nameOf(box: Box): string {
   return box.entry.title ? text(box.entry.title) : t('未公开的资产', 'Undisclosed asset');
 }
 
-function captionOf({ role, entry, trades }: Box): string {
-  const number = String(trades.length);
+const sumText = (rows: api.Trade[]): string =>
+  totals(rows)
+    .map((sum) => money(sum))
+    .join(' + ');
+
+function captionOf({ role, entry, trades, refunds }: Box): string {
+  const [number, refunded] = [String(trades.length), sumText(refunds)];
+  if (role === 'buyer' && refunded) return t(`买方 · 已退款 ${refunded}`, `Buyer · ${refunded} refunded`);
   if (role === 'buyer') return t(`买方 · ${number} 笔`, `Buyer · ${number} ${number === '1' ? 'trade' : 'trades'}`);
   const roles = { subject: t('本资产', 'This asset'), source: t('来源', 'Source'), product: t('产品', 'Product') };
   return entry.effective_status ? `${roles[role]} · ${word(entry.effective_status)}` : roles[role];
@@ -44,12 +52,7 @@ const drawn = computed(() =>
     box,
     name: nameOf(box),
     caption: captionOf(box),
-    label:
-      box.role === 'buyer'
-        ? totals(box.trades)
-            .map((sum) => money(sum))
-            .join(' + ') || t('付款', 'payment')
-        : t('授权', 'grant'),
+    label: box.role === 'buyer' ? sumText(box.trades) || t('付款', 'payment') : t('授权', 'grant'),
     classes: [box.role, { stopped: box.role !== 'buyer' && toneOf(box.entry.effective_status) === 'bad' }],
     place: { left: px(box.x), top: px(box.y), width: px(BOX.width), height: px(BOX.height) },
   })),

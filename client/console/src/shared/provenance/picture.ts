@@ -13,6 +13,7 @@ export interface Box {
   entry: api.ProvenanceNode;
   buyer?: string;
   trades: api.Trade[];
+  refunds: api.Trade[];
   x: number;
   y: number;
 }
@@ -40,7 +41,7 @@ function groupBy<T, K>(items: T[], keyOf: (item: T) => K): Map<K, T[]> {
   return groups;
 }
 
-/** The prices that the reader may see, before any refunds, with one sum for each currency. */
+/** The sums that the reader may see, with one sum for each currency. */
 export function totals(trades: api.Trade[]): Money[] {
   const prices = trades.flatMap((trade) => trade.price ?? []);
   return [...groupBy(prices, (price) => price.currency)].map(([currency, group]) => ({
@@ -50,14 +51,15 @@ export function totals(trades: api.Trade[]): Money[] {
 }
 
 function assetBox(entry: api.ProvenanceNode, role: Box['role']): Box {
-  return { id: entry.code, role, entry, trades: entry.trades ?? [], x: 0, y: 0 };
+  return { id: entry.code, role, entry, trades: entry.trades ?? [], refunds: entry.refunds ?? [], x: 0, y: 0 };
 }
 
 // A buyer gets a box beside each asset that it paid for, so that payments never cross.
 function payments(inner: Box): Arrow[] {
+  const refunds = groupBy(inner.refunds, (refund) => refund.buyer ?? '');
   return [...groupBy(inner.trades, (trade) => trade.buyer ?? '')].map(([buyer, trades]) => ({
     inner,
-    outer: { ...inner, id: `${inner.id}/${buyer}`, role: 'buyer', buyer, trades },
+    outer: { ...inner, id: `${inner.id}/${buyer}`, role: 'buyer', buyer, trades, refunds: refunds.get(buyer) ?? [] },
   }));
 }
 

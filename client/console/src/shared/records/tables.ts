@@ -34,6 +34,7 @@ export function kindName(kind: string): string {
     shares: t('份额转让', 'Transfer of shares'),
     settlement: t('订单结算', 'Settled order'),
     'paid-use': t('付费使用', 'Paid use'),
+    refund: t('退款', 'Refund'),
   };
   return names[kind] ?? word(kind);
 }
