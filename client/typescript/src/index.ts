@@ -28,7 +28,7 @@ export { isEditionVoucher, type VerifiedEdition, verifyEdition } from "./proof/e
 export { claimedGenesis, verifyFile } from "./proof/file.js";
 export { isTradeVoucher, type Trade, type TradeParty, type VerifiedTrade, verifyTrade } from "./proof/trade.js";
 export { type VerifiedTrust, verifyTrust } from "./proof/trust.js";
-export { type Trusted, type VerifiedVoucher, verifyVoucher } from "./proof/voucher.js";
+export { shownKeys, type Trusted, type VerifiedVoucher, verifyVoucher } from "./proof/voucher.js";
 export type { RawSale, Sale, Step } from "./trade/assets.js";
 export { type Book, type BookTable, type Invoice, joinPages } from "./trade/books.js";
 export type { CallOffer } from "./trade/call_offer.js";

@@ -79,8 +79,7 @@ function checkStateKey(hex: string): string {
   return fromUtf8(key);
 }
 
-/** `root` is the certified state after block `height`. */
-export function verifyState(hash: HashName, root: string, height: string, claim: StateClaim): StateFact {
+function verifyProof(hash: HashName, root: string, height: string, claim: StateClaim) {
   const key = checkStateKey(claim.key);
   const reader = new ByteReader(fromHex(claim.proof));
   const kind = reader.byte() === 1 && KINDS[reader.byte()];
@@ -113,10 +112,22 @@ export function verifyState(hash: HashName, root: string, height: string, claim:
     INVALID,
     "the entry was no longer current",
   );
-  return {
+  const fact: StateFact = {
     kind,
     key,
     ...(past && { at: claim.at }),
     ...(held && { since: String(entry.since), value: decodeRecord(key, entry.content) }),
   };
+  return { fact, entries: follower ? [entry, follower] : [entry] };
+}
+
+/** `root` is the certified state after block `height`. */
+export function verifyState(hash: HashName, root: string, height: string, claim: StateClaim): StateFact {
+  return verifyProof(hash, root, height, claim).fact;
+}
+
+/** The keys that a valid proof discloses: those of its entries, and the next key after each. */
+export function disclosedKeys(hash: HashName, root: string, height: string, claim: StateClaim): string[] {
+  const keys = verifyProof(hash, root, height, claim).entries.flatMap(({ key, nextKey }) => [key, nextKey]);
+  return [...new Set(keys)].filter(Boolean).map((key) => fromUtf8(fromHex(key)));
 }

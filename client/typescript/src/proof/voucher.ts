@@ -7,6 +7,7 @@ import { check } from "../error.js";
 import type { Voucher } from "../generated/decoded.js";
 import { type Claim, verifyClaim } from "./claims.js";
 import { decodeHeader, type Header, verifyHeaders } from "./header.js";
+import { disclosedKeys } from "./state.js";
 import { checkGenesis, claimedSet, decodeTrustFile, networkName, verifyChanges } from "./trust.js";
 import type { NetworkName, TrustFile } from "./trust.js";
 import { type ValidatorSet, verifyFinal } from "./validators.js";
@@ -110,4 +111,13 @@ export function verifyVoucher(bytes: Uint8Array, trusted: Trusted): VerifiedVouc
       signers,
     },
   };
+}
+
+/** The state keys that a voucher shows to its reader, which include its record's neighbours. It checks no signature. */
+export function shownKeys(bytes: Uint8Array): string[] {
+  const { state, trust, headers } = decodeVoucher(bytes);
+  if (!state) return [];
+  const { chain } = decodeTrustFile(trust);
+  const [block, next] = verifyHeaders(chain, headers);
+  return disclosedKeys(chain.hash, next.state_root, block.height, state);
 }
