@@ -1,6 +1,6 @@
 // Saves a case as one file, which the reader signs on the ledger. docs/reference/cases.md has the format.
 import { type Book, contentHash, verifyTrade, verifyVoucher } from '@sanquan/client';
-import { download, get, getBytes, me, Problem, type Query, status, t, transact } from '../../frame';
+import { download, get, me, Problem, status, t, transact } from '../../frame';
 import { CASES_PATH } from '../../shared/alerts/cases';
 import { sheetsOf } from '../../shared/books/sheets';
 import { workbookOf } from '../../shared/books/workbook';
@@ -18,29 +18,14 @@ import {
 } from '../../shared/vouchers/case-file';
 import { caseAccount, caseLimits, citedHeadings, citedLines } from '../../shared/vouchers/case-words';
 import { checking, coverPage, element } from '../../shared/vouchers/cover';
+import { chain, prove } from '../../shared/vouchers/prove';
 
-const [TRIES_MAX, PAUSE_MS] = [100, 300];
 const STYLE = `<style>@page { size: A4 landscape } body { max-width: 70rem }
 table { width: 100%; border-collapse: collapse; font-size: 12px }
 th, td { border: 1px solid #dce2ea; padding: 3px 5px; text-align: left }</style>`;
 
 const utf8 = (text: string) => new TextEncoder().encode(text);
-const chain = () => status.value?.chain_id ?? '';
 const line = (tag: string, cells: string[]) => `<tr>${cells.map((cell) => element(tag, cell)).join('')}</tr>`;
-
-/** A long case meets the node's rate limit, and a new record is provable only a block later. */
-async function prove(what: string, query?: Query): Promise<Uint8Array> {
-  for (let tries = 1; ; tries++) {
-    try {
-      const voucher = await getBytes(`/v1/proofs/${what}`, query);
-      if (what !== 'state' || tries === TRIES_MAX || verifyVoucher(voucher, chain()).fact.kind === 'held')
-        return voucher;
-    } catch (error) {
-      if (!(error instanceof Problem && error.status === 429) || tries === TRIES_MAX) throw error;
-    }
-    await new Promise((resolve) => setTimeout(resolve, PAUSE_MS));
-  }
-}
 
 async function proofsOf(answer: CaseAnswer): Promise<string> {
   const parts = new Map<string, string>();
