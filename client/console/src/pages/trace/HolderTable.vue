@@ -3,7 +3,9 @@
 import type { api } from '@sanquan/client';
 import { AssetName, PartyName, date, explain, percent, t } from '../../frame';
 import OwnerList from '../../shared/assets/OwnerList.vue';
+import ActionButtons from '../../shared/forms/ActionButtons.vue';
 import SomeOf from '../../shared/lists/SomeOf.vue';
+import { proofAction } from './proof-form';
 import { basisText } from './words';
 
 defineProps<{ asset: api.TracedAsset }>();
@@ -24,6 +26,7 @@ defineProps<{ asset: api.TracedAsset }>();
             <th>{{ t('取得方式', 'How') }}</th>
             <th>{{ t('最新一期', 'Newest edition') }}</th>
             <th>{{ t('有效期至', 'Until') }}</th>
+            <th class="no-print">{{ t('使用权证明', 'Proof of a right') }}</th>
           </tr>
         </thead>
         <tbody>
@@ -44,6 +47,7 @@ defineProps<{ asset: api.TracedAsset }>();
               {{ date(one.until_ms) }}
               <div v-if="one.blocked_by" class="muted">{{ explain(one.blocked_by) }}</div>
             </td>
+            <td class="no-print"><ActionButtons :actions="[proofAction(asset.code, one.holder)]" /></td>
           </tr>
         </tbody>
       </table>
@@ -59,6 +63,7 @@ defineProps<{ asset: api.TracedAsset }>();
   <p v-if="asset.open">
     {{ t('该资产为开放数据，他人无需许可即可获取。', 'It is open data, so others can fetch it without a licence.') }}
   </p>
+  <ActionButtons :actions="[proofAction(asset.code)]" />
 </template>
 
 <style scoped>
@@ -69,7 +74,10 @@ h3 {
   margin: 0;
 }
 table {
-  min-width: 560px;
+  min-width: 680px;
   table-layout: fixed;
+}
+.scroll + .desk-actions {
+  margin-top: 12px;
 }
 </style>

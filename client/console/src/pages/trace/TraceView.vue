@@ -2,6 +2,7 @@
 // One asset's products, holders and deals.
 import type { api } from '@sanquan/client';
 import { LoadState, NoticeBar, SignInPrompt, get, me, t, useLoad } from '../../frame';
+import ActionDialog from '../../shared/forms/ActionDialog.vue';
 import ProvenancePicture from '../../shared/provenance/ProvenancePicture.vue';
 import DealTable from './DealTable.vue';
 import HolderTable from './HolderTable.vue';
@@ -32,4 +33,5 @@ const provenance = useLoad(() => get<api.Provenance>(`${path}/provenance`));
       <DealTable :trace="trace.data" />
     </div>
   </LoadState>
+  <ActionDialog />
 </template>

@@ -201,7 +201,9 @@ async function submit() {
     <progress v-if="busy" class="wide" :value="preparedPart" :aria-label="t('正在准备', 'Preparing')" />
     <p v-if="failure" class="wide desk-mistake" role="alert">{{ failure }}</p>
     <div class="wide">
-      <ElButton type="primary" native-type="submit" :disabled="busy">{{ t('下一步', 'Continue') }}</ElButton>
+      <ElButton type="primary" native-type="submit" :disabled="busy">{{
+        form.submit ?? t('下一步', 'Continue')
+      }}</ElButton>
     </div>
   </form>
 </template>

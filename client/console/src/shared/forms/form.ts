@@ -56,6 +56,8 @@ export interface Form {
   shares?: { label: string; initial: Share[]; parts?: readonly string[]; asked?: Field['asked'] };
   /** What the answers come to, as labels and values. Empty while they are incomplete. */
   preview?(answers: Answers): [string, string][];
+  /** The button's label, for a form that does its work without a signature. */
+  submit?: string;
   /** The address that shows the result. */
   next?: string;
   /** Work that must succeed before the signature, such as an upload. It reports the part that is done. */

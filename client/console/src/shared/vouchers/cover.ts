@@ -21,11 +21,17 @@ aside { margin-top: 2rem; padding: .1rem 1.25rem; border: 1px solid #865200; bor
 </style>`;
 
 /** SECURITY: quotes are escaped too. Otherwise a title could pass for a data-voucher attribute. */
-export const element = (tag: string, words: string) =>
-  `<${tag}>${words.replace(/[<>&"']/g, (letter) => `&#${letter.charCodeAt(0)};`)}</${tag}>`;
+export const escaped = (words: string) => words.replace(/[<>&"']/g, (letter) => `&#${letter.charCodeAt(0)};`);
+export const element = (tag: string, words: string) => `<${tag}>${escaped(words)}</${tag}>`;
 
 const row = ({ label, name = '', id = '' }: ReturnType<typeof tradeRows>[number]) =>
   `${element('dt', label)}<dd>${element('bdi', name)}${element('small', id)}</dd>`;
+
+/** Rows of a `dl` that tell the reader which ledger to trust. */
+export const originRows = (network: string, chain: string) => [
+  row({ label: t('网络', 'Network'), name: network }),
+  row({ label: t('所称创世摘要', 'Claimed genesis digest'), id: chain }),
+];
 
 export const checking = () => [
   element('h3', t('本页未经验证，不能单独作为证明。', 'This page proves nothing until you check it.')),
@@ -73,8 +79,7 @@ export function coverSheet(voucher: Uint8Array, chain: string, news?: string): s
     news ? element('h2', news) : '',
     '<dl>',
     ...tradeRows(proof.trade).map(row),
-    row({ label: t('网络', 'Network'), name: proof.network }),
-    row({ label: t('所称创世摘要', 'Claimed genesis digest'), id: chain }),
+    ...originRows(proof.network, chain),
     '</dl>',
     element('p', limits(proof)),
   ];
