@@ -79,8 +79,10 @@ test("the command line and the package continue each other's folder", async () =
     [...files(), ...files("replaced")],
     ["000002-tide-2026-12-28.csv", "000003.4-today.csv", "000003-today.csv"],
   );
-  cli("lake-weather", "publish", asset, write("2026-12-30.csv"));
-  assert.equal((await seller.publish(asset, beside("2026-12-30.csv"))).number, 5);
+  // The newest edition follows the date, and edition 3 is today's.
+  const dated = write(`${new Date().toLocaleDateString("sv", { timeZone: "Asia/Shanghai" })}.csv`);
+  cli("lake-weather", "publish", asset, dated);
+  assert.equal((await seller.publish(asset, dated)).number, 5);
   await secrecy.editions.stop(asset, 4, { reason: "It names a person." });
   await seller.editions.withdraw(asset, 2, { reason: "Superseded." });
   const { received, stopped, withdrawn } = await buyer.sync(asset, { to });
