@@ -192,9 +192,10 @@ std::string next_steps(const Context& context, const JoinOptions& options, const
     for (const auto& node : joined.nodes) {
         if (!node.in_genesis) {
             text += context.say(
-                "{0}: this node is not in genesis, so it must be admitted before it can connect:\n"
+                "{0}: this node is not in genesis, so it must be admitted before it can connect. "
+                "If that has not happened yet:\n"
                 "  sanquan node admit --part {1} …   (a member of the leading group)\n",
-                "{0}：创世文件未列出该节点，须经账本准入后其他节点才允许其连接：\n"
+                "{0}：创世文件未列出该节点，须经账本准入后其他节点才允许其连接。如尚未准入：\n"
                 "  sanquan node admit --part {1} …   （由领导小组成员执行）\n",
                 node.name, (options.directory / (node.name + ".part.json")).string());
         }

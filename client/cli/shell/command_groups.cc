@@ -12,7 +12,7 @@ std::vector<CommandGroup> first_page_groups() {
         {"For owners of data",
          "数据所有权人",
          {"inspect", "sell", "publish", "serve", "trace", "verify"}},
-        {"For regulators", "监管方", {"report", "journal", "case", "audit"}},
+        {"For regulators", "监管方", {"deals", "report", "case", "audit"}},
     };
 }
 

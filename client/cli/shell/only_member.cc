@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <initializer_list>
+#include <iostream>
 
 #include "client/cli/shell/command_tree.h"
 #include "client/support/signing_keys.h"
@@ -98,6 +99,26 @@ void act_as_only_member(CLI::App& root, Context& context) {
             context.say("--as is required, because this profile has the keys of: {0}",
                         "缺少必填项 --as；本配置目录存有多家机构的密钥：{0}",
                         visible(fmt::format("{}", fmt::join(names, ", ")))));
+    }
+}
+
+void point_out_unknown_member(CLI::App& root, Context& context) {
+    const CLI::Option* member = chosen_command(root).get_option_no_throw("--as");
+    if (member == nullptr || member->results().size() != 1 || member->results().front().empty()) {
+        return;
+    }
+    const std::string& typed = member->results().front();
+    const auto names = load_key_holders(context).value_or(std::vector<std::string>());
+    if (names.empty() || names.size() > kNamedMembersMax) {
+        return;
+    }
+    const auto* profile = *context.profile();
+    if (std::ranges::none_of(names, [&](const std::string& name) {
+            return profile->organisation_id(name) == profile->organisation_id(typed);
+        })) {
+        std::cerr << context.say("  Is --as {0} mistyped? This profile has the keys of: {1}\n",
+                                 "  请核对 --as {0} 是否有误。本配置目录存有以下机构的密钥：{1}\n",
+                                 visible(typed), visible(fmt::format("{}", fmt::join(names, ", "))));
     }
 }
 

@@ -16,4 +16,7 @@ struct MemberNeeded : std::runtime_error {
 // Throws MemberNeeded, because only an exception stops the parser.
 void act_as_only_member(CLI::App& root, Context& context);
 
+// After a command has failed: if no key here belongs to its --as, says whose keys there are. The name may be mistyped.
+void point_out_unknown_member(CLI::App& root, Context& context);
+
 }  // namespace sanquan::cli

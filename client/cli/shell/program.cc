@@ -267,6 +267,9 @@ int parse_and_run(CLI::App& app, Context& context, int argc, const char* const* 
         const std::string said = context.chinese ? chinese_usage(error) : error.what();
         return usage_error(context, app, unknown.empty() ? said : unknown, json);
     }
+    if (context.exit != ExitCode::kOk && !json) {
+        point_out_unknown_member(app, context);
+    }
     return static_cast<int>(context.exit);
 }
 
