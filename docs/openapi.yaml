@@ -1510,7 +1510,7 @@ paths:
       summary: What waits for the caller, with deadlines and commands
       description: |
         With `limit`, `cursor`, `q`, `kind`, `sector`, `late` or `order`, the answer is one page of all kinds at the present height.
-        It also has the kinds `step` and `complained`, and the fields `title`, `asset_title` and `publisher`.
+        It also has the kinds `step`, `rejected` and `complained`, and the fields `title`, `asset_title` and `publisher`.
       security: [{challenge: []}, {certificate: []}]
       parameters:
         - {$ref: "#/components/parameters/Cursor"}

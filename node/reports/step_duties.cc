@@ -83,6 +83,18 @@ class StepDuties {
         }
     }
 
+    [[nodiscard]] bool was_just_rejected(const std::string& code,
+                                         const wire::AssetRecord& asset) const {
+        return std::ranges::any_of(asset.reviews(), [&](const wire::ReviewMark& mark) {
+            const auto review =
+                mark.passed() ? nullptr
+                              : contracts::peek<wire::ReviewRecord>(
+                                    agenda_.state, keys::review(code, contracts::name_of(mark.kind()),
+                                                                mark.sector()));
+            return review && agenda_.is_news(review->time_ms());
+        });
+    }
+
     void note_asset(const std::string& code, const wire::AssetRecord& asset) {
         if (contracts::has_ended(asset.status())) {
             return;
@@ -97,6 +109,10 @@ class StepDuties {
             return;
         }
         const bool is_owned = contracts::share_of(asset, reader_) > 0;
+        if (is_owned && was_just_rejected(code, asset)) {
+            agenda_.add(Duty::kRejected, reader_, {keys::asset(code), code, code});
+            return;
+        }
         // Until the certificate, a complete registration waits only for the authority.
         const bool can_move = contracts::is_certified(asset.status()) || asset.content().empty() ||
                               (lacks_officer && named.empty());

@@ -132,6 +132,11 @@ def own_steps_wait(play, api):
     expect(f"the operator lists: {turns()}", turns() == [[], ["Listing"]])
     play.listing(owner, asset, operator, grant)
     expect(f"and starts its service: {turns()}", turns() == [[], ["Delivery service"]])
+    rejected = play.do(owner, "register_asset", **play.registration(owner))
+    play.do(KA, "record_review", asset=rejected, kind="SECRECY", passed=False, evidence=digest("review"),
+            valid_until_ms=later(365 * DAY), reason="It names people.")
+    told = [[row["subject"] for row in table(api, who, "/v1/waiting?kind=rejected", "waiting")] for who in (owner, operator)]
+    expect(f"the owner hears of a rejection before the certificate: {told}", told == [[rejected], []])
 
 
 def lost_rights_stay_lost(play, api, height):

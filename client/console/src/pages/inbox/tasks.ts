@@ -180,7 +180,7 @@ export function taskLink(task: Task, { isBuyer }: Background = {}): string | und
   if (kind === 'claim-meter' || kind === 'close-meter') return link('finance', 'statement');
   if (kind === 'copied' || kind === 'given-away') return link('trace', command.split(' ')[2]);
   if (kind === 'referral' && !subject.startsWith('ST-')) return link('alert', subject);
-  if (kind === 'step') return link('product', subject, { tab: 'sale' });
+  if (kind === 'step' || kind === 'rejected') return link('product', subject, { tab: 'sale' });
   if (kind === 'vote') return link('proposal', subject);
   if (kind === 'confirm') return recordLink(`organisation/${subject}`);
   if (kind === 'negotiate') return link(isBuyer ? 'purchases' : 'products', 'offers');
