@@ -160,6 +160,23 @@ test('a refused listing keeps its terms for the correction', async () => {
   assert.match(await stage.sign(seller.page), /365 days.*¥300.00|¥300.00.*365 days/s);
 });
 
+test('a rejected product reaches the inbox, and its owner learns how to replace it', async () => {
+  const asset = await stage.play('asset', [sellerId]);
+  const review = { asset, kind: 'SECRECY', evidence: 'ab'.repeat(32), valid_until_ms: String(Date.now() + 864e5) };
+  await stage.play('do', ['X-SECRECY-AUTHORITY', 'record_review'], { ...review, reason: 'It names people.' });
+  await seller.visit('inbox');
+  await seller.sees('An office has rejected this data');
+  await seller.visit(`product/${asset}?tab=record`);
+  await seller.click('Correct');
+  await seller.page.getByText('Make a new product with the right file instead').waitFor();
+  await seller.page.reload();
+  await seller.follow('Sale');
+  await seller.main.getByText('More options').click();
+  await seller.act('Cancel this product', { Reason: 'The wrong file' });
+  assert.equal((await stage.play('get', [`/v1/assets/${asset}`])).asset.status, 'ASSET_CANCELLED');
+  assert.deepEqual((await stage.play('get', ['/v1/waiting?kind=rejected', sellerId])).tables[0].rows, []);
+});
+
 test('the console takes files only from its own pages, and only with their fingerprint', async () => {
   const post = (path, Origin = new URL(stage.url).origin) =>
     codeOf(`delivery/${sellerId}/${path}`, { method: 'POST', body: 'six by', headers: Origin ? { Origin } : {} });

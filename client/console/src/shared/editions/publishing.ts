@@ -50,12 +50,20 @@ function publishingNote(isLive: boolean, isCorrection: boolean, isReviewed: bool
   return who + (isReviewed ? t('主管部门须先审查该版。', ' An office must see it first.') : '');
 }
 
+const unlistedCorrectionText = () =>
+  t(
+    '文件在签署上架之后才能更正。该产品尚未出售，请用正确的文件新建产品；贵方不签署上架，原产品就不会出售，发证后还可在“销售”页注销。',
+    'A file can be corrected only after it was put on sale. Make a new product with the right file instead. This one is never sold unless you sign for it, and once it is certified you can cancel it under Sale.',
+  );
+
 async function publishingForm(code: string, corrected?: api.Edition): Promise<Form> {
   const [entry, { series }, keeper] = await Promise.all([
     get<api.Asset>(`/v1/assets/${code}`),
     get<api.EditionPage>(editionsPath(code), { limit: 1 }),
     requireKeeper(code),
   ]);
+  // The ledger corrects a file by processing it, which must follow the earlier stages. Nothing is uploaded in vain.
+  if (!series.live && ['REGISTERED', 'LICENSED'].includes(entry.asset.stage)) throw new Error(unlistedCorrectionText());
   const [{ asset }, check] = [entry, await loadEditionCheck(entry, series.live, corrected?.content)];
   const shelf = keeper?.host ? await loadShelf(keeper.host) : undefined;
   let file: File | undefined;

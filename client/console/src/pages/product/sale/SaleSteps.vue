@@ -32,7 +32,7 @@ import {
   stepTitle,
   type Step,
 } from '../../../shared/selling/way';
-import { listingMoves, urgingMoves } from './moves';
+import { cancellingMoves, listingMoves, urgingMoves } from './moves';
 import { listActions, stepActions, type Progress } from './steps';
 
 const STATES = { done: 'done', ready: 'now', waiting: 'later', later: 'later', blocked: 'failed' } as const;
@@ -53,6 +53,7 @@ const ownListing = computed(() => {
 });
 /** Beside Put it on sale, the long form would look like a second thing to do. */
 const foldsOwnListing = computed(() => moves.value.some(({ primary }) => primary));
+const folded = computed(() => [...(foldsOwnListing.value ? ownListing.value : []), ...cancellingMoves(progress)]);
 
 function sentenceOf(step: Step): string {
   if (step.state === 'blocked') return explain(step.refusal?.code ?? '');
@@ -137,9 +138,9 @@ const beats = computed(() =>
     </template>
     <ActionButtons v-if="may('sell')" :actions="foldsOwnListing ? moves : [...moves, ...ownListing]" />
     <PowerNotice v-else-if="moves.length" power="sell" />
-    <details v-if="may('sell') && foldsOwnListing && ownListing.length">
+    <details v-if="may('sell') && folded.length">
       <summary>{{ t('更多选项', 'More options') }}</summary>
-      <ActionButtons :actions="ownListing" />
+      <ActionButtons :actions="folded" />
     </details>
     <details>
       <summary>{{ t('账本记录的各环节', 'The steps that the ledger records') }}</summary>

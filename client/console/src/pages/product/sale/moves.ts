@@ -7,8 +7,8 @@ import {
   withVat,
   type Operation,
 } from '@sanquan/client';
-import { revision, t } from '../../../frame';
-import { action, DAY_MS, primary, type Action, type Answers, type Field, type Form } from '../../../shared/forms/form';
+import { may, revision, t } from '../../../frame';
+import { action, DAY_MS, primary, withReason, type Action, type Answers, type Field, type Form } from '../../../shared/forms/form';
 import { historyField, subscriptionPlan } from '../../../shared/listings/plan-fields';
 import { hasPublicListings, publicListing } from '../../../shared/listings/publicity';
 import { myId } from '../../../shared/records/records';
@@ -148,5 +148,21 @@ export function urgingMoves({ way, plan }: Sale): Action[] {
       fields: [],
       operations: () => preparation(way, plan),
     })),
+  ];
+}
+
+/** For a product that was registered by mistake. The ledger lets owners cancel only what is certified. */
+export function cancellingMoves({ way }: Sale): Action[] {
+  const { certificate, status } = way.asset;
+  const isUnsold = !way.listing && !way.last_listing && way.owners.join() === myId();
+  if (!isUnsold || !certificate || status === 'ASSET_CANCELLED' || !may('administer')) return [];
+  const note = t(
+    '注销后不能恢复。如要出售正确的文件，请新建产品。',
+    'This cannot be undone. To sell the right file, make a new product.',
+  );
+  return [
+    action(t('注销该产品', 'Cancel this product'), () =>
+      withReason((reason) => ({ change_asset_status: { asset: way.code, change: 'CANCEL', reason } }), note),
+    ),
   ];
 }
