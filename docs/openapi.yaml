@@ -3674,6 +3674,7 @@ components:
             refund_basis_points: {type: integer, description: "The part of the rest that then goes back, unless somebody acts first"}
             ripe: {type: boolean, description: "`settle_deposit` would settle the rest now"}
             returning: {$ref: "#/components/schemas/Money", description: "What goes back to the buyer at the end, for the periods that a subscription has missed"}
+            refunded_ahead: {$ref: "#/components/schemas/Money", description: "What the seller's side has refunded already. It counts towards a ruling or a return, and the deposit then repays it"}
     OrderAccount:
       description: "Where an order's price stands (docs/reference/subscriptions.md). `paid_out`, `returned` and `held` sum to `price`"
       type: object

@@ -192,6 +192,21 @@ test('a refund of another program is paid again only on request', async () => {
   assert.equal((await balance()) - had, 400);
 });
 
+test('earlier refunds count towards a ruling, and the signer reads so', async () => {
+  const order = /O-[\w-]+/.exec(seller.page.url())[0];
+  const read = () => stage.play('get', [`/v1/market/orders/${order}`, cast.buyer]);
+  const { deposit, account } = await read();
+  assert.equal(deposit.refunded_ahead.amount, account.returned.amount);
+  await stage.play('do', [cast.buyer, 'complain'], { order, reason: 'Late again', evidence: 'ab'.repeat(32) });
+  const exchange = await openDesk(stage, 'X-DATA-EXCHANGE');
+  await exchange.visit(`dispute/${order}`);
+  await exchange.click('Refund the buyer');
+  const yuan = ({ amount }) => `¥${(amount / 100).toFixed(2)}`;
+  await exchange.page.getByText(`a further ${yuan(account.held)}. The ${yuan(account.returned)} that`).waitFor();
+  await exchange.page.close();
+  await stage.play('do', [cast.buyer, 'withdraw_complaint'], { order });
+});
+
 test('an office reviews each edition and stops one, and the seller appeals', async () => {
   const office = await openDesk(stage, 'X-SECRECY-AUTHORITY');
   await visit(office, `#/asset/${code}`);

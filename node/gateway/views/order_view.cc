@@ -7,9 +7,11 @@
 #include "contracts/core/checks.h"
 #include "contracts/core/records.h"
 #include "contracts/gate/hosting.h"
+#include "contracts/market/deposits/account.h"
 #include "contracts/market/deposits/escrow.h"
 #include "contracts/market/disputes/complaint_time.h"
 #include "contracts/market/listings/plans.h"
+#include "contracts/market/orders/fixed_terms.h"
 #include "contracts/market/orders/price_hold.h"
 #include "contracts/market/orders/refunds.h"
 #include "contracts/money/deposit_records.h"
@@ -64,6 +66,18 @@ json::array remedies_json(const ReadView& view, const contracts::Context& now,
     return shown;
 }
 
+// What the seller's side has refunded beyond the rulings so far. The deposit repays that before the buyer gets more.
+Amount refunded_ahead(const ReadView& view, const wire::OrderRecord& order,
+                      const wire::DepositRecord& deposit) {
+    const auto account = contracts::or_blank(contracts::find_account(view, order.id()));
+    if (!contracts::has_span(view, order.id())) {
+        return contracts::amount_of(account->prepaid());
+    }
+    const Amount had = *contracts::amount_of(deposit.refunded())
+                            .plus(contracts::refunded_by_seller(view, order.id()));
+    return contracts::excess_of(had, contracts::amount_of(account->awarded()));
+}
+
 }  // namespace
 
 json::object deposit_json(const ReadView& view, const contracts::Context& now,
@@ -86,6 +100,8 @@ json::object deposit_json(const ReadView& view, const contracts::Context& now,
         shown["refund_basis_points"] = fate.refund_basis_points;
         shown["returning"] = to_json(contracts::make_money(
             order.price().currency(), contracts::missed_price(view, now, order)));
+        shown["refunded_ahead"] = to_json(
+            contracts::make_money(order.price().currency(), refunded_ahead(view, order, *deposit)));
         shown["ripe"] = now.time > fate.after;
     }
     return shown;

@@ -1,6 +1,7 @@
 // How a ruling divides an order's price. Pages and the signing dialogue must name the same sums.
 import type { api } from '@sanquan/client';
-import type { Money } from './format';
+import { money, type Money } from './format';
+import { t } from './language';
 
 export const WHOLE = 10_000;
 
@@ -22,6 +23,8 @@ export interface Outcome {
   basisPoints: number;
   /** What is kept stays in the deposit, instead of going to the seller. */
   runsOn?: boolean;
+  /** The part of the refund that the seller has paid already, and gets from the deposit. It is not in `back`. */
+  repaid?: Money;
 }
 
 /** The sum in dispute. After a partial refund, the order itself holds only what was paid. */
@@ -40,9 +43,22 @@ export function refundOf({ currency, amount }: Money, basisPoints: number): Outc
   };
 }
 
+function afterRefunds(outcome: Outcome, { refunded_ahead }: Partial<api.Deposit> = {}): Outcome {
+  const [due, ahead] = [BigInt(outcome.back.amount), BigInt(refunded_ahead?.amount || 0)];
+  const repaid = due < ahead ? due : ahead;
+  const sum = (amount: bigint) => ({ ...outcome.back, amount: String(amount) });
+  return repaid ? { ...outcome, back: sum(due - repaid), repaid: sum(repaid) } : outcome;
+}
+
+export const repaidText = (repaid: Money) =>
+  t(
+    `卖方此前已退还的 ${money(repaid)} 计入退款，由预付款归还卖方`,
+    `The ${money(repaid)} that the seller refunded earlier counts towards this, so the deposit repays it`,
+  );
+
 /** What a ruling of so many basis points means in this case. */
 export const ruledIn = (found: Case, basisPoints: number): Outcome => ({
-  ...refundOf(priceOf(found), basisPoints),
+  ...afterRefunds(refundOf(priceOf(found), basisPoints), found.deposit),
   runsOn: Boolean(found.deposit),
 });
 
@@ -59,8 +75,10 @@ export function outcomeOf(found: Case): Outcome | undefined {
 }
 
 /** How a settlement divides the rest of a deposit. Missed periods go back without a ruling. */
-export function fateOf({ status, rest, returning, refund_basis_points }: api.Deposit): Outcome {
-  if (refund_basis_points || status !== 'DEPOSIT_OPEN' || !returning) return refundOf(rest, refund_basis_points ?? 0);
+export function fateOf(deposit: api.Deposit): Outcome {
+  const { status, rest, returning, refund_basis_points } = deposit;
+  if (refund_basis_points || status !== 'DEPOSIT_OPEN' || !returning)
+    return afterRefunds(refundOf(rest, refund_basis_points ?? 0), deposit);
   const basisPoints = Number((BigInt(returning.amount || 0) * BigInt(WHOLE)) / BigInt(rest.amount));
   return {
     basisPoints,

@@ -1,6 +1,6 @@
 // A complaint about an order: where it stands, and what its ruling means in money.
 import { get, hasPassed, money, percent, t } from '../../frame';
-import { isDisputed, WHOLE, type Case, type Outcome, type Stage } from '../../frame/refunds';
+import { repaidText, isDisputed, WHOLE, type Case, type Outcome, type Stage } from '../../frame/refunds';
 
 export const loadCase = (id: string) => get<Case>(`/v1/market/orders/${encodeURIComponent(id)}`);
 
@@ -16,7 +16,15 @@ export const isUndecided = (found: Case) =>
 
 export const sittingPanel = ({ dispute }: Case) => (dispute?.appeal ? dispute.appeal_panel : dispute?.panel);
 
-export function outcomeText({ back, kept, basisPoints, runsOn }: Outcome): string {
+export const outcomeText = (outcome: Outcome): string =>
+  outcome.repaid
+    ? t(
+        `再向买方退还 ${money(outcome.back)}。${repaidText(outcome.repaid)}。`,
+        `The buyer gets a further ${money(outcome.back)}. ${repaidText(outcome.repaid)}.`,
+      )
+    : divisionText(outcome);
+
+function divisionText({ back, kept, basisPoints, runsOn }: Outcome): string {
   if (basisPoints === WHOLE)
     return t(`向买方全额退还 ${money(back)}。`, `The buyer gets ${money(back)} back, which is the whole sum.`);
   const refund = basisPoints

@@ -3,9 +3,16 @@ import type { api } from '@sanquan/client';
 import { hasPassed, money, t, type Beat } from '../../frame';
 
 /** The steps that are left for a deposit without an open complaint. They name no party, because nobody has to act. */
-export function depositSteps(deposit: api.Deposit): Beat[] {
+export function depositSteps(deposit: api.Deposit, account?: api.OrderAccount): Beat[] {
   const { rest, term_ends_ms, refund_basis_points, subscription, returning } = deposit;
-  const left = money(rest);
+  const left = money(account?.held ?? rest);
+  if (account && !Number(account.held.amount)) {
+    const detail = t(
+      `卖方已退还相应价款，托管中的 ${money(rest)} 将归还卖方。`,
+      `The seller has refunded this part of the price, so the ${money(rest)} in escrow goes to the seller.`,
+    );
+    return [{ title: t('结清余款', 'Payment of the rest'), ms: term_ends_ms, detail }];
+  }
   if (subscription && !hasPassed(term_ends_ms)) {
     const detail = t(
       `价款按月付给卖方。版次中断或不符合约定的，买方可就余额 ${left} 投诉。`,
@@ -31,7 +38,10 @@ export function depositSteps(deposit: api.Deposit): Beat[] {
   return [{ title: t('调用或投诉', 'Call, or complain'), ms: term_ends_ms, detail }, payout];
 }
 
-export function depositEnding({ status, drawn, refunded, closed_ms: ms }: api.Deposit): Beat | undefined {
+export function depositEnding(deposit: api.Deposit, account?: api.OrderAccount): Beat | undefined {
+  const { status, closed_ms: ms } = deposit;
+  // Only the account knows of the seller's own refunds.
+  const [drawn, refunded] = [account?.paid_out ?? deposit.drawn, account?.returned ?? deposit.refunded];
   const back = Number(refunded?.amount)
     ? t(`${money(refunded)} 已退回买方。`, `${money(refunded)} went back to the buyer. `)
     : '';

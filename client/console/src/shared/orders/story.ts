@@ -95,7 +95,7 @@ const confirmation = (view: OrderView): Beat => ({
 /** The steps that are left, the present one first. */
 export function stepsAhead(view: OrderView): Beat[] {
   if (isDisputed(view)) return nextBeats(view);
-  if (view.deposit?.status === 'DEPOSIT_OPEN') return depositSteps(view.deposit);
+  if (view.deposit?.status === 'DEPOSIT_OPEN') return depositSteps(view.deposit, view.account);
   switch (view.order.status) {
     case 'FUNDED':
       if (hasPassed(deliveryDeadline(view))) return [lateDelivery(view)];
@@ -131,7 +131,7 @@ function closing(view: OrderView, times: Times = {}): Beat | undefined {
 
 /** The last step of an order that has ended. */
 export const ending = (view: OrderView) =>
-  (view.deposit && depositEnding(view.deposit)) ?? refundBeat(view) ?? closing(view);
+  (view.deposit && depositEnding(view.deposit, view.account)) ?? refundBeat(view) ?? closing(view);
 
 function complaintBeats(view: OrderView, times: Times): Beat[] {
   const ms = view.dispute?.complaint?.time_ms ?? times.complaint;
@@ -162,6 +162,6 @@ export function story(view: OrderView, times: Times = {}): Beat[] {
   else if (times.acceptance || order.status === 'DELIVERY_ACCEPTED')
     beats.push({ title: t('已验收', 'Accepted'), party: order.buyer, ms: times.acceptance });
   const ahead = stepsAhead(view).map((beat, index): Beat => ({ state: index ? 'later' : 'now', ...beat }));
-  const afterwards = deposit ? [...(order.complaint ? [] : complaint), depositEnding(deposit)] : [];
+  const afterwards = deposit ? [...(order.complaint ? [] : complaint), depositEnding(deposit, view.account)] : [];
   return [...beats, closing(view, times), refundBeat(view), ...afterwards, ...ahead].filter((beat) => !!beat);
 }

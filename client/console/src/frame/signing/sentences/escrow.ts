@@ -1,7 +1,7 @@
 // Complaints, and the ways in which money leaves the escrow.
 import { money } from '../../format';
 import { t } from '../../language';
-import { fateOf, isDisputed, outcomeOf, sellsOwnership, type Case } from '../../refunds';
+import { fateOf, isDisputed, outcomeOf, repaidText, ruledIn, sellsOwnership, WHOLE, type Case } from '../../refunds';
 import { hasRules4 } from '../../state';
 import { subscriptionNote } from './customers';
 import type { Wordings } from './deed';
@@ -22,9 +22,10 @@ const resumedNote = ({ deposit }: Case) =>
 
 async function readRefund(id: string, read: Reading) {
   const order = await readOrder(id, read);
-  const { buyer, held } = order;
-  const refund = isPaid(held) ? t(`，向${buyer}退还 ${money(held)}`, ` and refund ${money(held)} to ${buyer}`) : '';
-  return { ...order, refund };
+  const { buyer, found } = order;
+  const { back, repaid } = found.deposit ? ruledIn(found, WHOLE) : { back: order.held, repaid: undefined };
+  const refund = isPaid(back) ? t(`，向${buyer}退还 ${money(back)}`, ` and refund ${money(back)} to ${buyer}`) : '';
+  return { ...order, refund, back, repaid };
 }
 
 /** What the price stays in escrow for, if it does. */
@@ -91,7 +92,7 @@ export const escrowWordings = {
     };
   },
   async resolve_complaint({ order, refund: isUpheld }, read) {
-    const { title, buyer, held, refund, found } = await readRefund(order, read);
+    const { title, buyer, held, refund, back, repaid, found } = await readRefund(order, read);
     const complaint = t(`${buyer}对${title}的投诉`, `the complaint by ${buyer} about ${title}`);
     const appeal =
       hasRules4() &&
@@ -100,7 +101,7 @@ export const escrowWordings = {
         'If this decision is open to appeal, the money waits until that time has passed',
       );
     if (isUpheld)
-      return { does: t(`裁定${complaint}成立`, `uphold ${complaint}`) + refund, notes: [appeal], money: held };
+      return { does: t(`裁定${complaint}成立`, `uphold ${complaint}`) + refund, notes: [repaid && repaidText(repaid), appeal], money: back };
     const paid =
       isPaid(held) &&
       !found.deposit &&
@@ -111,8 +112,12 @@ export const escrowWordings = {
     return { does: t('驳回', 'dismiss ') + complaint, notes: [paid, appeal] };
   },
   async cancel_order({ order }, read) {
-    const { title, held, refund } = await readRefund(order, read);
-    return { does: t(`取消${title}的订单`, `cancel the order of ${title}`) + refund, money: held };
+    const { found, title, held, refund } = await readRefund(order, read);
+    const does =
+      found.dispute_status === 'FINAL' && found.ruling?.refund_basis_points === WHOLE
+        ? t(`执行对${title}订单的裁定`, `carry out the ruling on the order of ${title}`)
+        : t(`取消${title}的订单`, `cancel the order of ${title}`);
+    return { does: does + refund, money: held };
   },
   async settle_order({ order }, read) {
     const { found, title, buyer, seller, price } = await readOrder(order, read);
@@ -177,6 +182,7 @@ export const escrowWordings = {
       does: t(`结算${title}的预付款`, `settle the deposit for ${title}`),
       notes: [
         isPaid(parts?.back) && t(`${back} 退还${buyer}`, `${back} goes back to ${buyer}`),
+        parts?.repaid && repaidText(parts.repaid),
         isPaid(parts?.kept) && rest,
       ],
     };

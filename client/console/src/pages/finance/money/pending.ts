@@ -17,8 +17,9 @@ export function totals(sums: Sum[]): Sum[] {
 }
 
 function ofOrder(order: api.ListedOrder): Held {
-  // An older node tells no account.
-  const held = order.account?.held ?? (isClosed(order) ? order.deposit?.rest : order.price);
+  // An older node tells no account. A seller also waits for the part of a deposit that repays its own refunds.
+  const escrow = isClosed(order) ? order.deposit?.rest : order.price;
+  const held = order.deposit && order.seller === myId() ? escrow : (order.account?.held ?? escrow);
   const { currency = '', amount = '' } = held ?? {};
   return { ...order, order: order.id, currency, amount };
 }
