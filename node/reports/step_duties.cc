@@ -87,10 +87,11 @@ class StepDuties {
                                          const wire::AssetRecord& asset) const {
         return std::ranges::any_of(asset.reviews(), [&](const wire::ReviewMark& mark) {
             const auto review =
-                mark.passed() ? nullptr
-                              : contracts::peek<wire::ReviewRecord>(
-                                    agenda_.state, keys::review(code, contracts::name_of(mark.kind()),
-                                                                mark.sector()));
+                mark.passed()
+                    ? nullptr
+                    : contracts::peek<wire::ReviewRecord>(
+                          agenda_.state,
+                          keys::review(code, contracts::name_of(mark.kind()), mark.sector()));
             return review && agenda_.is_news(review->time_ms());
         });
     }

@@ -36,9 +36,10 @@ Result<seller::PublishedService> load_chosen_service(Context& context, const std
                     context.say("a host's options need --host", "代存服务的选项须与 --host 同用"));
     }
     if (!flags.portal.empty() && !flags.portal.starts_with("https://")) {
-        return fail(Code::kBadRequest,
-                    context.say("--portal: write an address that begins with https://, or leave it out",
-                                "--portal：请填写以 https:// 开头的地址，或省略此选项"));
+        return fail(
+            Code::kBadRequest,
+            context.say("--portal: write an address that begins with https://, or leave it out",
+                        "--portal：请填写以 https:// 开头的地址，或省略此选项"));
     }
     SANQUAN_TRY_ASSIGN(auto service, seller::load_published_service(context, as, flags.is_host));
     if (!service.host.empty()) {

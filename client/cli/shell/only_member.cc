@@ -118,7 +118,8 @@ void point_out_unknown_member(CLI::App& root, Context& context) {
         })) {
         std::cerr << context.say("  Is --as {0} mistyped? This profile has the keys of: {1}\n",
                                  "  请核对 --as {0} 是否有误。本配置目录存有以下机构的密钥：{1}\n",
-                                 visible(typed), visible(fmt::format("{}", fmt::join(names, ", "))));
+                                 visible(typed),
+                                 visible(fmt::format("{}", fmt::join(names, ", "))));
     }
 }
 

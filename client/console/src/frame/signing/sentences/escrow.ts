@@ -101,7 +101,11 @@ export const escrowWordings = {
         'If this decision is open to appeal, the money waits until that time has passed',
       );
     if (isUpheld)
-      return { does: t(`裁定${complaint}成立`, `uphold ${complaint}`) + refund, notes: [repaid && repaidText(repaid), appeal], money: back };
+      return {
+        does: t(`裁定${complaint}成立`, `uphold ${complaint}`) + refund,
+        notes: [repaid && repaidText(repaid), appeal],
+        money: back,
+      };
     const paid =
       isPaid(held) &&
       !found.deposit &&

@@ -8,7 +8,16 @@ import {
   type Operation,
 } from '@sanquan/client';
 import { may, revision, t } from '../../../frame';
-import { action, DAY_MS, primary, withReason, type Action, type Answers, type Field, type Form } from '../../../shared/forms/form';
+import {
+  action,
+  DAY_MS,
+  primary,
+  withReason,
+  type Action,
+  type Answers,
+  type Field,
+  type Form,
+} from '../../../shared/forms/form';
 import { historyField, subscriptionPlan } from '../../../shared/listings/plan-fields';
 import { hasPublicListings, publicListing } from '../../../shared/listings/publicity';
 import { myId } from '../../../shared/records/records';
