@@ -44,12 +44,21 @@ Way way_of_taking(const ReadView& view, const Context& context, const std::vecto
                                                                        : Way::kPaidDownload;
 }
 
-// A licence for calls got no file, so only the content that stops its clock (rights/clock.h) may refuse its use.
+bool was_corrected(const ReadView& view, const wire::OrderRecord& order) {
+    const std::string& code = order.asset();
+    const auto edition = find_edition(view, code, edition_with(view, code, order.delivered()));
+    return edition && edition->replaced_by() != 0 && is_live_data(view, code);
+}
+
+// Only the content that stops a licence's clock (rights/clock.h) may refuse its use in the time that it has regained.
+// That is no file at all for calls, or once a correction has taken the delivered edition's place.
 Bytes content_in_use(const ReadView& view, const Context& context, const wire::OrderRecord& order,
                      Way way) {
-    if (way == Way::kPaidUse || !context.has(Change::kEditionStopsAreStops) ||
-        !exists<tables::CallOffer>(view, order.listing())) {
+    if (way == Way::kPaidUse || !context.has(Change::kEditionStopsAreStops)) {
         return licensed_content(view, context, order);
+    }
+    if (!exists<tables::CallOffer>(view, order.listing())) {
+        return was_corrected(view, order) ? Bytes() : licensed_content(view, context, order);
     }
     return is_live_data(view, order.asset()) ? Bytes() : peek_asset(view, order.asset())->content();
 }

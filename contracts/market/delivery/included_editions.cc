@@ -26,8 +26,21 @@ namespace {
 // BOUND: the renewals that one question follows back.
 constexpr std::size_t kRenewalsBackMax = 1024;
 
+// An order without an edition's number delivers the registered content. A later repeat of those bytes is not what it bought.
+bool repeats_first_edition(const ReadView& view, const wire::OrderRecord& order,
+                           std::uint32_t number) {
+    if (number <= 1) {
+        return false;
+    }
+    const auto first = find_edition(view, order.asset(), 1);
+    const auto edition = find_edition(view, order.asset(), number);
+    return first && edition && edition->recorded_ms() > order.placed_ms() &&
+           edition->content() == first->content();
+}
+
 // The original of the edition that the order delivers. An order from before the first record delivers edition 1.
-std::uint32_t ordered_original(const ReadView& view, const wire::OrderRecord& order) {
+std::uint32_t ordered_original(const ReadView& view, const Context& now,
+                               const wire::OrderRecord& order) {
     std::uint32_t number = ordered_edition(view, order);
     if (number == 0) {
         const auto asset = peek_existing<tables::Asset>(view, order.asset());
@@ -35,6 +48,9 @@ std::uint32_t ordered_original(const ReadView& view, const wire::OrderRecord& or
             order.delivered().empty() ? ordered_content(view, order, *asset) : order.delivered();
         number = edition_with(view, order.asset(), content);
         number = number == 0 && content == asset->content() ? 1 : number;
+        if (now.has(Change::kOrdersHaveAccounts) && repeats_first_edition(view, order, number)) {
+            number = 1;
+        }
     }
     const auto edition = find_edition(view, order.asset(), number);
     return edition ? edition->original() : 0;
@@ -88,7 +104,7 @@ void IncludedEditions::add_order(const ReadView& view, const Context& now,
     purchases_.push_back({.ordered_ms = placed,
                           .from_ms = placed - std::min(placed, history),
                           .until_ms = history == 0 ? 0 : placed + 1,
-                          .ordered = ordered_original(view, order)});
+                          .ordered = ordered_original(view, now, order)});
     if (!record->plan().subscription() || order.usage_grant().empty()) {
         return;
     }
@@ -125,7 +141,7 @@ IncludedEditions IncludedEditions::of_order(const ReadView& view, const Context&
     if (order.usage_grant().empty()) {
         if (!is_open_to_inspection(view, now, order)) {
             included.purchases_.push_back(
-                {.ordered_ms = order.placed_ms(), .ordered = ordered_original(view, order)});
+                {.ordered_ms = order.placed_ms(), .ordered = ordered_original(view, now, order)});
             return included;
         }
         if (sells_ownership(order)) {
