@@ -90,7 +90,7 @@ def who_acts(trade: Trade) -> None:
     keys = next(trade.home(BUYER).rglob(f"{trade.id_of(BUYER)}.pem")).parent
     shutil.copy(next(trade.home(SELLER).rglob(f"{trade.id_of(SELLER)}.pem")), keys)
     expect("of two organisations none is guessed", BUYER in bare(trade, BUYER, "holdings", code=2))
-    said = bare(trade, BUYER, "holdings", "--as", BUYER[:-1], code=2)
+    said = bare(trade, BUYER, "holdings", "--as", BUYER[:-1], code=1)
     expect(f"a mistyped name is pointed out: {said}", "mistyped?" in said and BUYER in said)
     bare(trade, SELLER, "key", "wallet")
     expect("nor beside a wallet", "--as" in bare(trade, SELLER, "holdings", code=2))

@@ -169,8 +169,8 @@ test('a rejected product reaches the inbox, and its owner learns how to replace 
   await seller.visit(`product/${asset}?tab=record`);
   await seller.click('Correct');
   await seller.page.getByText('Make a new product with the right file instead').waitFor();
-  await seller.page.reload();
-  await seller.follow('Sale');
+  await seller.page.keyboard.press('Escape');
+  await seller.visit(`product/${asset}?tab=sale`);
   await seller.main.getByText('More options').click();
   await seller.act('Cancel this product', { Reason: 'The wrong file' });
   assert.equal((await stage.play('get', [`/v1/assets/${asset}`])).asset.status, 'ASSET_CANCELLED');
