@@ -14,7 +14,7 @@ from statistics import median
 from harness import note, run, running, table, verdict
 
 # isort: split
-from guarantees.play import AUDITOR, Play
+from guarantees.play import AUDITOR, EX, Play
 from guarantees.sales import sale
 from network import expect
 
@@ -34,7 +34,8 @@ def fill(play, deals):
             seller = turns[asset] % 2
             turns[asset] += 1
             operations.append({"trade_ownership": sale(play, asset, members[seller], members[1 - seller])})
-        play.cli("submit", "--file", "-", stdin=json.dumps({"as": members[0], "also": members[1:], "operations": operations}))
+        # A member's daily quota would end after 50,000 sales.
+        play.cli("submit", "--file", "-", stdin=json.dumps({"as": EX, "also": members, "operations": operations}))
     found = play.get(f"/v1/deals?asset={traced}")["tables"][0]["rows"]
     expect(f"the asset has {TRACED} deals, not {len(found)}", len(found) == TRACED)
     return traced, members[0]
@@ -54,8 +55,9 @@ def measure(programs, deals, cited):
         play = Play(network)
         asset, owner = fill(play, deals)
         rows = [row["id"] for row in play.get(f"/v1/journal?kind=sale&limit={cited}")["tables"][0]["rows"]]
+        filled = network.height()
         play.cli("case", "open", *rows, "--reason", "sham sales", "--as", AUDITOR)
-        [opening] = play.get("/v1/journal?kind=attestation")["tables"][0]["rows"]
+        [opening] = play.get(f"/v1/journal?kind=attestation&from={filled}")["tables"][0]["rows"]
         case, year = (str(network.directory / name) for name in ("case.html", "year"))
         play.cli("case", "save", opening["id"] + "-0", "-o", case, "--as", AUDITOR)
         return (milliseconds(play, "trace", asset, "--as", owner),
