@@ -90,7 +90,9 @@ class CasePage {
 
     // Returns whether to go on.
     bool take(const alerts::Alert& alert) {
-        if (!query_.asks_for(alert.rule) || !is_offered(alert)) {
+        const bool is_offered = alert.is_for(query_.with_deals, query_.party.has_value());
+        if (!query_.asks_for(alert.rule) ||
+            !(is_offered || query_.with_deals || query_.only_held)) {
             return true;
         }
         if (++examined_ > kCasesExaminedMax) {
@@ -100,9 +102,11 @@ class CasePage {
         if (!is_full()) {
             last_ = alert.id;
         }
+        // A routine round trip stays in the list once a supervisor has acted on it.
         if ((!query_.sector || alert.sector == *query_.sector) &&
             (!query_.asset || alert.concerns(*query_.asset)) &&
-            (!query_.party || alert.names(*query_.party))) {
+            (!query_.party || alert.names(*query_.party)) &&
+            (is_offered || !book_.case_of(alert).steps.empty())) {
             count_and_keep(alert);
         }
         return !has_more_ || !query_.cursor;
@@ -121,11 +125,6 @@ class CasePage {
     [[nodiscard]] double work() const { return static_cast<double>(examined_) / kCasesPerToken; }
 
   private:
-    // A routine round trip stays in the list once a supervisor has acted on it.
-    [[nodiscard]] bool is_offered(const alerts::Alert& alert) const {
-        return alert.is_for(query_.with_deals, query_.party.has_value()) ||
-               ((query_.with_deals || query_.only_held) && !book_.case_of(alert).steps.empty());
-    }
     [[nodiscard]] bool is_full() const {
         return cases_.size() == query_.limit || bytes_ > kCaseBytesPerPageMax;
     }
