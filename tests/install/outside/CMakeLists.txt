@@ -7,7 +7,7 @@ if(REPOSITORY)
   FetchContent_Declare(sanquan GIT_REPOSITORY ${REPOSITORY} GIT_TAG ${COMMIT})
   FetchContent_MakeAvailable(sanquan)
 else()
-  foreach(version 0.1 0.2 0.3 0.4) # a program may have been written for any release
+  foreach(version 0.1 0.2 0.3 0.4 0.5) # a program may have been written for any release
     find_package(sanquan ${version} REQUIRED)
   endforeach()
 endif()
