@@ -253,7 +253,8 @@ paths:
       description: Every caller gets the PUBLIC datasets that are not gone, cancelled or refused (docs/reference/queries.md).
       security: [{}, {challenge: []}, {certificate: []}]
       parameters:
-        - {name: format, in: query, schema: {type: string, enum: [dcat, dcat-us], default: dcat}}
+        - {name: format, in: query, schema: {type: string, enum: [dcat, dcat-us, dcat-ap], default: dcat}}
+        - {$ref: "#/components/parameters/Portal"}
         - {name: catalogue, in: query, schema: {type: string}}
         - {name: sector, in: query, schema: {type: string}}
         - {$ref: "#/components/parameters/Cursor"}
@@ -278,7 +279,8 @@ paths:
       security: [{}, {challenge: []}, {certificate: []}]
       parameters:
         - {$ref: "#/components/parameters/AssetCode"}
-        - {name: format, in: query, schema: {type: string, enum: [dcat, dcat-us], default: dcat}}
+        - {name: format, in: query, schema: {type: string, enum: [dcat, dcat-us, dcat-ap], default: dcat}}
+        - {$ref: "#/components/parameters/Portal"}
       responses:
         "200":
           description: DCAT 3 as JSON-LD, or DCAT-US 1.1 as JSON
@@ -371,6 +373,7 @@ paths:
                   gone: {type: boolean, description: "True when its catalogue no longer lists the dataset"}
                   revisions: {type: integer, description: "How often the dataset was revised; absent for never"}
                   series: {$ref: "#/components/schemas/Series", description: "For live data, and for an asset with editions on record"}
+                  provision: {$ref: "#/components/schemas/Provision"}
                   last_revision: {$ref: "#/components/schemas/DatasetRevision"}
                   stamp: {$ref: "#/components/schemas/Stamp"}
         "400": {$ref: "#/components/responses/Problem"}
@@ -526,6 +529,118 @@ paths:
         "401": {$ref: "#/components/responses/Problem"}
         "404": {$ref: "#/components/responses/Problem"}
         "429": {$ref: "#/components/responses/Problem"}
+  /v1/assets/{code}/provision:
+    get:
+      operationId: getProvision
+      tags: [assets]
+      summary: How a dataset is provided without a price
+      description: Visitors can read open data and data on application, whatever the access level of its entry.
+      security: [{}, {challenge: []}, {certificate: []}]
+      parameters:
+        - {$ref: "#/components/parameters/AssetCode"}
+      responses:
+        "200":
+          description: The provision, if one stands
+          content:
+            application/json:
+              schema:
+                title: ProvisionAnswer
+                type: object
+                required: [stamp]
+                properties:
+                  provision: {$ref: "#/components/schemas/Provision"}
+                  stamp: {$ref: "#/components/schemas/Stamp"}
+        "400": {$ref: "#/components/responses/Problem"}
+        "401": {$ref: "#/components/responses/Problem"}
+        "404": {$ref: "#/components/responses/Problem"}
+        "429": {$ref: "#/components/responses/Problem"}
+  /v1/assets/{code}/holders:
+    get:
+      operationId: listDataHolders
+      tags: [assets]
+      summary: Who is or was allowed to have the file of a dataset
+      description: Its owners, its authority and auditors see every consent. Any other caller sees its own.
+      parameters:
+        - {$ref: "#/components/parameters/AssetCode"}
+        - {$ref: "#/components/parameters/Cursor"}
+        - {$ref: "#/components/parameters/Limit"}
+      responses:
+        "200":
+          description: A page of consents, newest first
+          content:
+            application/json:
+              schema:
+                title: DataHolderPage
+                type: object
+                required: [holders, stamp]
+                properties:
+                  holders: {type: array, items: {$ref: "#/components/schemas/DataHolder"}}
+                  next_cursor: {type: string}
+                  stamp: {$ref: "#/components/schemas/Stamp"}
+        "400": {$ref: "#/components/responses/Problem"}
+        "401": {$ref: "#/components/responses/Problem"}
+        "404": {$ref: "#/components/responses/Problem"}
+        "429": {$ref: "#/components/responses/Problem"}
+        "504": {$ref: "#/components/responses/Problem"}
+  /v1/provisions:
+    get:
+      operationId: listProvisions
+      tags: [assets]
+      summary: The datasets that the caller provides or receives
+      description: A provider's list includes the datasets that cannot be obtained yet.
+      parameters:
+        - {name: side, in: query, schema: {type: string, enum: [provider, recipient], default: provider}}
+        - {name: way, in: query, schema: {type: string, enum: [open, application, shared]}}
+        - {$ref: "#/components/parameters/Cursor"}
+        - {$ref: "#/components/parameters/Limit"}
+      responses:
+        "200":
+          description: A page of datasets, newest first
+          content:
+            application/json:
+              schema:
+                title: ProvisionPage
+                type: object
+                required: [provisions, stamp]
+                properties:
+                  provisions: {type: array, items: {$ref: "#/components/schemas/Provision"}}
+                  next_cursor: {type: string}
+                  stamp: {$ref: "#/components/schemas/Stamp"}
+        "400": {$ref: "#/components/responses/Problem"}
+        "401": {$ref: "#/components/responses/Problem"}
+        "404": {$ref: "#/components/responses/Problem"}
+        "429": {$ref: "#/components/responses/Problem"}
+        "504": {$ref: "#/components/responses/Problem"}
+  /v1/applications:
+    get:
+      operationId: listDataApplications
+      tags: [assets]
+      summary: Applications for data, with their deadlines and answers
+      description: Without `side`, the list has every application that the caller may read.
+      parameters:
+        - {name: side, in: query, schema: {type: string, enum: [applicant, provider]}}
+        - {name: asset, in: query, schema: {type: string}}
+        - {name: status, in: query, schema: {type: string, enum: [OPEN, OVERDUE, APPROVED, REFUSED, WITHDRAWN, ENDED]}}
+        - {$ref: "#/components/parameters/Cursor"}
+        - {$ref: "#/components/parameters/Limit"}
+      responses:
+        "200":
+          description: A page of applications, newest first
+          content:
+            application/json:
+              schema:
+                title: DataApplicationPage
+                type: object
+                required: [applications, stamp]
+                properties:
+                  applications: {type: array, items: {$ref: "#/components/schemas/DataApplication"}}
+                  next_cursor: {type: string}
+                  stamp: {$ref: "#/components/schemas/Stamp"}
+        "400": {$ref: "#/components/responses/Problem"}
+        "401": {$ref: "#/components/responses/Problem"}
+        "404": {$ref: "#/components/responses/Problem"}
+        "429": {$ref: "#/components/responses/Problem"}
+        "504": {$ref: "#/components/responses/Problem"}
   /v1/assets/{code}/customers:
     get:
       operationId: listCustomers
@@ -1209,6 +1324,7 @@ paths:
         - {$ref: "#/components/parameters/Zone"}
         - {$ref: "#/components/parameters/Format"}
         - {$ref: "#/components/parameters/Lang"}
+        - {$ref: "#/components/parameters/Obtainable"}
       responses:
         "200": {$ref: "#/components/responses/Tables"}
         "400": {$ref: "#/components/responses/Problem"}
@@ -1258,6 +1374,7 @@ paths:
         - {$ref: "#/components/parameters/Format"}
         - {$ref: "#/components/parameters/Lang"}
         - {$ref: "#/components/parameters/Net"}
+        - {$ref: "#/components/parameters/Obtainable"}
       responses:
         "200": {$ref: "#/components/responses/Tables"}
         "400": {$ref: "#/components/responses/Problem"}
@@ -1360,6 +1477,7 @@ paths:
         - {$ref: "#/components/parameters/Zone"}
         - {$ref: "#/components/parameters/Format"}
         - {$ref: "#/components/parameters/Lang"}
+        - {$ref: "#/components/parameters/Obtainable"}
       responses:
         "200": {$ref: "#/components/responses/Tables"}
         "400": {$ref: "#/components/responses/Problem"}
@@ -1587,6 +1705,7 @@ paths:
         - {name: min_price, in: query, description: "In minor units. Either bound leaves out trials and other currencies", schema: {type: string, pattern: "^[0-9]+$"}}
         - {name: max_price, in: query, description: "In minor units; 0 finds what is free", schema: {type: string, pattern: "^[0-9]+$"}}
         - {name: currency, in: query, description: "The currency in which prices are compared", schema: {type: string, default: CNY}}
+        - {name: way, in: query, description: "Products, data that is provided without a price, or all of them", schema: {type: string, enum: [sale, open, application, all], default: sale}}
       responses:
         "200":
           description: Offers, which name neither a split nor a customer
@@ -1613,6 +1732,17 @@ paths:
                         exclusive: {type: boolean}
                         about: {$ref: "#/components/schemas/ListingAbout"}
                         calls: {$ref: "#/components/schemas/CallOffer"}
+                  datasets: {type: array, items: {$ref: "#/components/schemas/Provision"}, description: "With `way`: the provided datasets on this page"}
+                  sequence: {type: array, items: {type: string}, description: "With `way`: the ids of the offers and the codes of the datasets, in the page's order"}
+                  ways:
+                    title: ShopWays
+                    type: object
+                    description: "With `way`: the matches of each way, whatever it says"
+                    required: [sale, open, application]
+                    properties:
+                      sale: {type: integer}
+                      open: {type: integer}
+                      application: {type: integer}
                   total: {type: integer, description: "The matches; it includes stopped listings that lie on other pages"}
                   sectors: {type: array, items: {type: string}, description: "The sectors with matches, whatever `sector` says"}
                   frequencies: {type: array, items: {type: string}, description: "Up to 100 frequencies with matches, whatever `frequency` says"}
@@ -3120,6 +3250,8 @@ components:
   parameters:
     Cursor: {name: cursor, in: query, schema: {type: string}}
     Limit: {name: limit, in: query, schema: {type: integer, minimum: 1, maximum: 500, default: 100}}
+    Obtainable: {name: obtainable, in: query, description: "Leads with the datasets whose files can be obtained, and adds overdue applications", schema: {type: boolean, default: false}}
+    Portal: {name: portal, in: query, description: "The portal at which open files are addressed; by default, that of their host", schema: {type: string}}
     Net: {name: net, in: query, description: "Allows for refunds, other sources and repeated editions; see docs/reference/journal.md, Gross and net", schema: {type: boolean, default: false}}
     From: {name: from, in: query, description: "The first height, date or RFC 3339 time to include", schema: {type: string}}
     To: {name: to, in: query, description: "The last height, date or RFC 3339 time to include", schema: {type: string}}
@@ -3824,6 +3956,73 @@ components:
             calls: {$ref: "#/components/schemas/CallOffer", description: "Present if the listing sells calls"}
             split_hidden: {type: boolean, description: "The caller may not see the split"}
             about: {$ref: "#/components/schemas/ListingAbout", description: "In a list with `q` or `details`"}
+    Provision:
+      description: A dataset that its owners provide without a price
+      type: object
+      required: [asset, statement, way, state, obtainable, title, description, sector, provider, provider_name, conditions, terms, file_name, media_type, content, edition, frequency, since_ms, modified_ms]
+      properties:
+        asset: {type: string}
+        statement: {type: string, description: "The owners' statement. Ending it withdraws the dataset"}
+        way: {type: string, enum: [open, application, shared]}
+        state: {type: string, description: "OK, or the code that keeps everybody from the file now"}
+        obtainable: {type: boolean, description: "The state is OK"}
+        title: {$ref: "#/components/schemas/Text"}
+        description: {$ref: "#/components/schemas/Text"}
+        sector: {type: string}
+        provider: {type: string}
+        provider_name: {$ref: "#/components/schemas/Text"}
+        conditions: {type: string, description: "What an applicant must meet"}
+        terms: {type: string, description: "The terms of use, as words or an address"}
+        file_name: {type: string}
+        media_type: {type: string}
+        content: {$ref: "#/components/schemas/Hex", description: "The fingerprint of the newest edition"}
+        size: {$ref: "#/components/schemas/Number64", description: "In bytes"}
+        edition: {type: integer, description: "The number of the newest edition"}
+        date: {type: string, description: "The date that the edition is about"}
+        frequency: {type: string, description: "A series' period or `irregular`; otherwise `once`"}
+        since_ms: {$ref: "#/components/schemas/Number64", description: "When the owners made their statement"}
+        modified_ms: {$ref: "#/components/schemas/Number64", description: "When the file or its description last changed"}
+        host: {type: string}
+        service: {type: string, description: "host:port of the server that delivers"}
+        offices: {type: array, items: {type: string}, description: "With whom it is shared"}
+        path: {type: string, description: "Of open data: where every portal has the newest edition"}
+        edition_path: {type: string, description: "Where every portal has this edition"}
+        address: {type: string, description: "The newest edition's whole address, at the host's portal or else at the service"}
+        edition_address: {type: string}
+        held: {type: boolean, description: "For members: the owners consent that the caller receives the file"}
+        application: {$ref: "#/components/schemas/DataApplication", description: "The caller's newest; only of a single dataset"}
+        inspections: {$ref: "#/components/schemas/FileInspections", description: "Only of a single dataset"}
+    DataApplication:
+      type: object
+      required: [id, asset, title, applicant, applicant_name, provider, purpose, reason, made_ms, due_ms, status]
+      properties:
+        id: {type: string}
+        asset: {type: string}
+        title: {$ref: "#/components/schemas/Text"}
+        applicant: {type: string}
+        applicant_name: {$ref: "#/components/schemas/Text"}
+        provider: {type: string}
+        purpose: {type: string}
+        reason: {type: string}
+        made_ms: {$ref: "#/components/schemas/Number64"}
+        due_ms: {$ref: "#/components/schemas/Number64"}
+        status: {type: string, enum: [OPEN, OVERDUE, APPROVED, REFUSED, WITHDRAWN, ENDED], description: "WITHDRAWN by the applicant, or ENDED together with its access or the provision"}
+        answered_ms: {$ref: "#/components/schemas/Number64"}
+        answer_reason: {type: string}
+    DataHolder:
+      description: The owners' consent that one party has the file
+      type: object
+      required: [holder, name, role, statement, since_ms, running]
+      properties:
+        holder: {type: string}
+        name: {$ref: "#/components/schemas/Text"}
+        role: {type: string, enum: [host, recipient]}
+        statement: {type: string, description: "Ending it withdraws the party's access"}
+        since_ms: {$ref: "#/components/schemas/Number64"}
+        until_ms: {$ref: "#/components/schemas/Number64"}
+        running: {type: boolean}
+        ended_ms: {$ref: "#/components/schemas/Number64"}
+        end_reason: {type: string}
     ListingAbout:
       description: What a buyer reads beside the terms
       type: object
