@@ -3992,6 +3992,7 @@ components:
         held: {type: boolean, description: "For members: the owners consent that the caller receives the file"}
         application: {$ref: "#/components/schemas/DataApplication", description: "The caller's newest; only of a single dataset"}
         inspections: {$ref: "#/components/schemas/FileInspections", description: "Only of a single dataset"}
+        withdrawal: {type: array, items: {$ref: "#/components/schemas/Operation"}, description: "For its provider, of a single dataset: what to sign to withdraw it"}
     DataApplication:
       type: object
       required: [id, asset, title, applicant, applicant_name, provider, purpose, reason, made_ms, due_ms, status]
@@ -4009,6 +4010,7 @@ components:
         status: {type: string, enum: [OPEN, OVERDUE, APPROVED, REFUSED, WITHDRAWN, ENDED], description: "WITHDRAWN by the applicant, or ENDED together with its access or the provision"}
         answered_ms: {$ref: "#/components/schemas/Number64"}
         answer_reason: {type: string}
+        approval: {type: array, items: {$ref: "#/components/schemas/Operation"}, description: "For the provider, while the application is open: what to sign to approve it"}
     DataHolder:
       description: The owners' consent that one party has the file
       type: object
@@ -4023,6 +4025,7 @@ components:
         running: {type: boolean}
         ended_ms: {$ref: "#/components/schemas/Number64"}
         end_reason: {type: string}
+        withdrawal: {type: array, items: {$ref: "#/components/schemas/Operation"}, description: "For the owners, while a recipient's consent runs: what to sign to end its access"}
     ListingAbout:
       description: What a buyer reads beside the terms
       type: object
