@@ -3990,6 +3990,7 @@ components:
         address: {type: string, description: "The newest edition's whole address, at the host's portal or else at the service"}
         edition_address: {type: string}
         held: {type: boolean, description: "For members: the owners consent that the caller receives the file"}
+        grant: {type: string, description: "With `held`: the grant under which the caller fetches the file"}
         application: {$ref: "#/components/schemas/DataApplication", description: "The caller's newest; only of a single dataset"}
         inspections: {$ref: "#/components/schemas/FileInspections", description: "Only of a single dataset"}
         withdrawal: {type: array, items: {$ref: "#/components/schemas/Operation"}, description: "For its provider, of a single dataset: what to sign to withdraw it"}
