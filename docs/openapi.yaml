@@ -2162,6 +2162,45 @@ paths:
         "401": {$ref: "#/components/responses/Problem"}
         "404": {$ref: "#/components/responses/Problem"}
         "429": {$ref: "#/components/responses/Problem"}
+  /v1/open/{code}:
+    get:
+      operationId: getOpenFile
+      tags: [market]
+      summary: An open dataset's file, who sends it, and its lasting addresses
+      description: Without a parameter, it is about the newest edition. An asset that is not open looks like one that does not exist.
+      security: [{}, {challenge: []}, {certificate: []}]
+      parameters:
+        - {name: code, in: path, required: true, schema: {type: string}}
+        - {name: edition, in: query, schema: {type: integer, minimum: 1}}
+        - {name: content, in: query, schema: {type: string}, description: "Finds the edition with this fingerprint; the code is WRONG_CONTENT if there is none"}
+      responses:
+        "200":
+          description: A refusal is an answer too
+          content:
+            application/json:
+              schema:
+                title: OpenFileAnswer
+                type: object
+                required: [allowed, code, gone, stamp]
+                properties:
+                  allowed: {type: boolean}
+                  code: {type: string}
+                  gone: {type: boolean, description: It was corrected or withdrawn}
+                  asset: {type: string}
+                  seller: {type: string, description: The owner whose service or host sends it}
+                  service: {$ref: "#/components/schemas/ServiceRecord"}
+                  edition: {type: integer}
+                  newest: {type: integer}
+                  fingerprint: {$ref: "#/components/schemas/Hex"}
+                  name: {type: string}
+                  path: {type: string, description: "Of the newest edition, at any portal or local console"}
+                  edition_path: {type: string}
+                  portal: {type: string, description: "That of the seller's host, or else of an exchange; may be empty"}
+                  url: {type: string, description: "`path` at that portal, or else at the service; may be empty"}
+                  stamp: {$ref: "#/components/schemas/Stamp"}
+        "400": {$ref: "#/components/responses/Problem"}
+        "401": {$ref: "#/components/responses/Problem"}
+        "429": {$ref: "#/components/responses/Problem"}
   /v1/services/{organisation}:
     get:
       operationId: getService

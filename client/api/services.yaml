@@ -15,6 +15,26 @@ components:
       properties:
         received: {type: integer}
         stored: {type: boolean}
+    ReportedDownloadPage:
+      description: GET /v1/downloads/SELLER
+      type: object
+      required: [assets]
+      properties:
+        assets: {type: array, items: {$ref: "#/components/schemas/AssetDownloads"}}
+    AssetDownloads:
+      type: object
+      required: [asset, downloads, last_ms, holders]
+      properties:
+        asset: {type: string}
+        downloads: {type: integer}
+        last_ms: {type: integer}
+        holders: {type: array, items: {$ref: "#/components/schemas/HolderDownloads"}}
+    HolderDownloads:
+      type: object
+      required: [organisation, downloads]
+      properties:
+        organisation: {type: string}
+        downloads: {type: integer}
     PublishedRoutes:
       description: GET /v1/routes/ASSET, and the seller's apis/ASSET.json. Sellers may edit that file, so nothing is required.
       type: object

@@ -10,6 +10,7 @@
 #include "client/lib/transaction_builder.h"
 #include "client/portal/mail_notices.h"
 #include "client/portal/site.h"
+#include "client/seller/open_request.h"
 #include "client/support/last_block.h"
 #include "ledger/base/limits.h"
 
@@ -164,8 +165,10 @@ Status Portal::answer(Visit& visit) {
     const std::string path = request.path();
     // A load balancer probes by IP address.
     const bool is_probe = path == "/healthz" || path == "/readyz";
+    // Other sites may link to open files and read them, because no key is involved.
+    const bool is_open_file = path.starts_with(seller::kOpenPath);
     if ((!is_probe && host_name_in(request.header("host")) != host_name_in(settings_.url)) ||
-        !is_from_site(request, settings_.url, files_.contains(path))) {
+        (!is_open_file && !is_from_site(request, settings_.url, files_.contains(path)))) {
         return fail(Code::kForbidden,
                     "open " + settings_.url + "/; a web server must pass the header Host on");
     }
@@ -186,6 +189,9 @@ Status Portal::answer(Visit& visit) {
     if (path.starts_with(kSellersPath)) {
         return ask_service(visit);
     }
+    if (is_open_file) {
+ return send_open_file(visit);
+}
     if (path.starts_with(kPapersPath)) {
         return answer_papers(visit);
     }
@@ -248,6 +254,15 @@ Status Portal::ask_service(Visit& visit) {
     }
     SANQUAN_TRY(moves_file ? limits_.hold_transfer(visit.caller) : Status());
     visit.link->sellers.forward(visit.request, visit.link->nodes, visit.browser);
+    return {};
+}
+
+Status Portal::send_open_file(Visit& visit) {
+    visit.browser.set_retry_after(std::chrono::seconds(1));
+    SANQUAN_TRY(limits_.take_open_request(visit.caller));
+    SANQUAN_TRY(admit(visit));
+    SANQUAN_TRY(limits_.hold_transfer(visit.caller));
+    visit.link->sellers.forward_open(visit.request, visit.link->nodes, visit.browser);
     return {};
 }
 

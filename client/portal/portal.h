@@ -43,6 +43,7 @@ class Portal {
     Status read_body(Visit& visit, std::size_t bytes_max);
     Status ask_nodes(Visit& visit);
     Status ask_service(Visit& visit);
+    Status send_open_file(Visit& visit);
     Status answer_papers(Visit& visit);
     Status answer_own(Visit& visit);
 

@@ -10,6 +10,8 @@ constexpr double kBurstSeconds = 20;
 constexpr double kPagesPerRequest = 10;
 constexpr double kStrangerPart = 0.1;
 constexpr double kStrangerBurst = 200;
+constexpr double kOpenFilesPart = 0.2;
+constexpr double kOpenFilesBurst = 600;
 // BOUND: bodies and answers that are held whole. Small ones are bounded by the connections, so large ones cannot block them.
 constexpr std::size_t kUncountedBytes = 128U << 10U;
 constexpr std::size_t kCallerBytesMax = 16U << 20U;
@@ -36,6 +38,7 @@ PortalLimits::PortalLimits(const PortalBounds& bounds)
       visitor_requests_(with_usual_burst(bounds.visitor_requests_per_second)),
       member_requests_(with_usual_burst(bounds.member_requests_per_second)),
       stranger_requests_(bounds.visitor_requests_per_second * kStrangerPart, kStrangerBurst),
+      open_requests_(bounds.visitor_requests_per_second * kOpenFilesPart, kOpenFilesBurst),
       threads_(std::max(bounds.connections / 8, 8U), bounds.connections),
       visitor_transfers_(bounds.visitor_transfers, bounds.connections / 8 + 1),
       member_transfers_(bounds.member_transfers, bounds.connections / 2 + 1),
@@ -50,6 +53,8 @@ Status PortalLimits::take_request(const PortalCaller& caller) {
 Status PortalLimits::take_stranger_request(const PortalCaller& caller) {
     return take_turn(stranger_requests_, caller);
 }
+
+Status PortalLimits::take_open_request(const PortalCaller& caller) { return take_turn(open_requests_, caller); }
 
 Status PortalLimits::hold_thread(PortalCaller& caller) {
     return hold_share(threads_, caller, 1, "too many requests are running at once");

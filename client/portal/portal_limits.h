@@ -28,6 +28,8 @@ class PortalLimits {
     Status take_request(const PortalCaller& caller);
     // A delivery service counts all the portal's strangers as one, so each gets only a small part of that budget.
     Status take_stranger_request(const PortalCaller& caller);
+    // Likewise, but one visitor can fetch an office's whole catalogue at once.
+    Status take_open_request(const PortalCaller& caller);
 
     Status hold_thread(PortalCaller& caller);
     Status hold_transfer(PortalCaller& caller);
@@ -42,6 +44,7 @@ class PortalLimits {
     RateShares visitor_requests_;
     RateShares member_requests_;
     RateShares stranger_requests_;
+    RateShares open_requests_;
     HeldShares threads_;
     HeldShares visitor_transfers_;
     HeldShares member_transfers_;

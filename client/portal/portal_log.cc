@@ -14,7 +14,7 @@ namespace {
 constexpr std::size_t kLoggedTextBytesMax = 256;
 
 std::string_view part_of_portal(std::string_view path) {
-    if (path.starts_with("/sellers/")) {
+    if (path.starts_with("/sellers/") || path.starts_with("/open/")) {
         return "services";
     }
     if (path.starts_with("/portal/")) {

@@ -1,13 +1,16 @@
 #include "client/portal/seller_forwarder.h"
 
 #include <algorithm>
-#include <array>
 #include <chrono>
+#include <initializer_list>
 #include <string>
 #include <utility>
 
 #include "client/api/answers.h"
 #include "client/lib/download_request.h"
+#include "client/seller/download_counts.h"
+#include "client/seller/open_request.h"
+#include "client/seller/service_problem.h"
 #include "client/seller/route_guide.h"
 #include "client/seller/uploads.h"
 
@@ -23,7 +26,7 @@ constexpr std::size_t kRelayBufferBytes = 128U << 10U;
 // SECURITY: a service shows its metrics to its own machine, where this program may run. Only what buyers need passes.
 bool is_for_buyers(std::string_view target) {
     return target.starts_with(client::kFilesPath) || target.starts_with("/v1/samples/") ||
-           target.starts_with(seller::kRoutesPath) ||
+           target.starts_with(seller::kRoutesPath) || target.starts_with(seller::kDownloadsPath) ||
            target.substr(0, target.find('?')) == "/readyz";
 }
 
@@ -41,18 +44,20 @@ Result<trade::Service> load_service(NodeForwarder& nodes, const std::string& org
 }
 
 // SECURITY: the seller chooses these values, and its file must never count as a page or script of the console.
-Result<HeaderMap> headers_of_file(const Curl& curl) {
-    constexpr std::array<std::string_view, 5> kPassed = {
-        "Content-Length", "Content-Range", client::kSizeHeader, client::kContentHeader,
-        client::kSaltHeader};
-    HeaderMap headers{{"Content-Type", "application/octet-stream"}};
-    for (const std::string_view name : kPassed) {
+Result<HeaderMap> with_passed_headers(HeaderMap headers, const Curl& curl, std::initializer_list<std::string_view> names) {
+    for (const std::string_view name : names) {
         std::string value = curl.header(name).value_or("");
         if (!std::ranges::all_of(value, [](char one) { return one >= ' ' && one <= '~'; })) {
             return fail(Code::kSellerAnswerInvalid, "a header has a control character");
         }
         headers.emplace(name, std::move(value));
     }
+    return headers;
+}
+
+Result<HeaderMap> headers_of_file(const Curl& curl, HeaderMap headers) {
+    headers.emplace("Content-Type", "application/octet-stream");
+    SANQUAN_TRY_ASSIGN(headers, with_passed_headers(std::move(headers), curl, {"Content-Length", "Content-Range", "ETag", client::kSizeHeader, client::kContentHeader, client::kSaltHeader}));
     // Without a length, the browser would take a cut answer for a whole one.
     if (headers["Content-Length"].empty()) {
         return fail(Code::kSellerAnswerInvalid, "its answer has no length");
@@ -60,8 +65,18 @@ Result<HeaderMap> headers_of_file(const Curl& curl) {
     return headers;
 }
 
+client::HttpRequest forwarded_request(const ServerRequest& request, std::string target, std::initializer_list<const char*> headers) {
+    client::HttpRequest forwarded{request.method, std::move(target), {}, {}, {}};
+    for (const char* name : headers) {
+        if (request.has_header(name)) {
+            forwarded.headers.emplace_back(name, request.header(name));
+        }
+    }
+    return forwarded;
+}
+
 unsigned status_of_failure(Code code) {
-    if (code == Code::kNoService || code == Code::kNotFound) {
+    if (code == Code::kNoService || code == Code::kNotFound || code == Code::kNoSuchResource) {
         return 404;
     }
     if (code == Code::kForbidden || code == Code::kRateLimited) {
@@ -103,7 +118,7 @@ void SellerForwarder::confine(CurlRequest& aimed, CurlHooks& hooks) const {
 }
 
 Status SellerForwarder::relay(const trade::Service& service, const client::HttpRequest& request,
-                              LocalConnection& browser) {
+                              LocalConnection& browser, const HeaderMap& own_headers) {
     SANQUAN_TRY_ASSIGN(CurlRequest aimed, trade::aim_at(service, request));
     aimed.silence_max = kSellerSilenceMax;
     aimed.receive_buffer_bytes = kRelayBufferBytes;
@@ -113,13 +128,15 @@ Status SellerForwarder::relay(const trade::Service& service, const client::HttpR
         aimed.streamed_body_bytes = browser.body_left();
         aimed.headers.insert(aimed.headers.end(),
                              {"Content-Type: application/octet-stream", "Expect:"});
-    }
+    } else if (request.method == "HEAD") {
+ aimed.method = CurlRequest::Method::kHead;
+}
     bool streaming = false;
     std::string note;
     CurlHooks hooks;
     hooks.on_head = [&](unsigned status) -> Status {
         if (!is_post && (status == 200 || status == 206)) {
-            SANQUAN_TRY_ASSIGN(auto headers, headers_of_file(curl_));
+            SANQUAN_TRY_ASSIGN(auto headers, headers_of_file(curl_, own_headers));
             browser.answer(status, std::move(headers), std::nullopt);
             streaming = true;
         }
@@ -145,12 +162,14 @@ Status SellerForwarder::relay(const trade::Service& service, const client::HttpR
     if (!status) {
         return tl::unexpected(status.error());
     }
-    if (*status != 200 && (*status < 400 || *status > 599)) {
+    if (*status != 200 && *status != 304 && (*status < 400 || *status > 599)) {
         return fail(Code::kSellerAnswerInvalid, "it answered HTTP " + std::to_string(*status));
     }
-    browser.answer(
-        *status,
-        {{"Content-Type", *status == 200 ? "application/json" : "application/problem+json"}}, note);
+    SANQUAN_TRY_ASSIGN(auto headers, with_passed_headers({}, curl_, {"Content-Range", "ETag", "Retry-After"}));
+    if (*status != 304) {
+        headers["Content-Type"] = *status == 200 ? "application/json" : "application/problem+json";
+    }
+    browser.answer(*status, std::move(headers), note);
     return {};
 }
 
@@ -186,17 +205,46 @@ void SellerForwarder::forward(const ServerRequest& request, NodeForwarder& nodes
                                       std::to_string(seller::kUploadPieceBytesMax) + " bytes"});
         return;
     }
-    client::HttpRequest forwarded{request.method, aim.target, {}, {}, {}};
-    for (const char* name : {"accept-language", "authorization", "range", "x-sanquan-salt"}) {
-        if (request.has_header(name)) {
-            forwarded.headers.emplace_back(name, request.header(name));
-        }
-    }
+    const auto forwarded = forwarded_request(request, aim.target, {"accept-language", "authorization", "range", "x-sanquan-salt"});
     const auto service = load_service(nodes, aim.organisation, aim.is_upload());
     const Status relayed =
         service ? relay(*service, forwarded, browser) : tl::unexpected(service.error());
     if (!relayed) {
         browser.refuse(status_of_failure(relayed.error().code), relayed.error());
+    }
+}
+
+Status SellerForwarder::relay_open(const ServerRequest& request, NodeForwarder& nodes, LocalConnection& browser) {
+    SANQUAN_TRY_ASSIGN(const auto asked, seller::parse_open_request(std::string_view(request.target).substr(seller::kOpenPath.size())));
+    SANQUAN_TRY_ASSIGN(const auto file, api::OpenFileAnswer::read(nodes.get(asked.node_target())));
+    // The portal heeds a freeze or a withdrawal even if the service does not, or no longer runs.
+    if (const Status open = seller::check_open_answer(file); !open) {
+        browser.refuse(seller::delivery_status(open.error().code), open.error());
+        return {};
+    }
+    if (!file.has_service()) {
+        return fail(Code::kNoService, file.seller());
+    }
+    HeaderMap headers{{"Access-Control-Allow-Origin", listed_ ? "*" : ""}};
+    if (asked.is_preview) {
+        headers["Content-Type"] = "application/json";
+    } else {
+        // SECURITY: the name comes from the ledger, so that no link can make a program of the file.
+        headers["Content-Disposition"] = seller::attachment_named(file.name());
+        headers["Accept-Ranges"] = "bytes";
+    }
+    return relay(trade::read_service(file.seller(), file.service()),
+                 forwarded_request(request, asked.service_target(), {"accept-language", "if-none-match", "if-range", "range"}), browser, headers);
+}
+
+void SellerForwarder::forward_open(const ServerRequest& request, NodeForwarder& nodes, LocalConnection& browser) {
+    if (request.method != "GET" && request.method != "HEAD") {
+        browser.refuse(405, {Code::kMethodNotAllowed, "use GET"});
+    } else if (const Status relayed = relay_open(request, nodes, browser); !relayed) {
+        // SECURITY: the text of an outage may name a node's inner address.
+        const Code code = relayed.error().code;
+        const bool is_outage = info(code).group == CodeGroup::kOperating || code == Code::kWrongServer;
+        browser.refuse(status_of_failure(code), is_outage ? Error{code, {}} : relayed.error());
     }
 }
 

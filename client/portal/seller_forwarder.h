@@ -39,12 +39,16 @@ class SellerForwarder {
 
     // `nodes` tell the service's address and TLS key. Nothing in the request can choose another.
     void forward(const ServerRequest& request, NodeForwarder& nodes, LocalConnection& browser);
+    // The same for a target that begins with seller::kOpenPath. The ledger names the service.
+    void forward_open(const ServerRequest& request, NodeForwarder& nodes, LocalConnection& browser);
     // Whether an upload would reach the host. kNoService, kForbidden, and the codes of trade::seller_failure.
     Status probe_host(const std::string& host, NodeForwarder& nodes, const std::stop_token& stop);
 
   private:
+    // `own_headers` are added to a file's.
     Status relay(const trade::Service& service, const client::HttpRequest& request,
-                 LocalConnection& browser);
+                 LocalConnection& browser, const HeaderMap& own_headers = {});
+    Status relay_open(const ServerRequest& request, NodeForwarder& nodes, LocalConnection& browser);
     void confine(CurlRequest& aimed, CurlHooks& hooks) const;
 
     std::optional<std::vector<AddressRange>> listed_;

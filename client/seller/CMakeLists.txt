@@ -4,5 +4,5 @@ sanquan_library(
   seller
   FOLDERS .+sealed+host
   DEPENDS sanquan_support sanquan_sealing
-  PRIVATE_DEPENDS sanquan_http sanquan_paid_calls OpenSSL::Crypto Threads::Threads
+  PRIVATE_DEPENDS sanquan_http sanquan_inspect_cells sanquan_paid_calls OpenSSL::Crypto Threads::Threads
   HEADERS commands)

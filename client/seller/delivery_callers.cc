@@ -66,9 +66,13 @@ Status DeliveryService::identify(Attempt& attempt, const Result<client::Download
         return is_open ? Status() : fail(Code::kAuthenticationRequired, "sign the request");
     }
     SANQUAN_TRY(signer);
-    attempt.parts.question.key = signer->key;
+    return admit_once(attempt, *signer);
+}
+
+Status DeliveryService::admit_once(Attempt& attempt, const client::DownloadSigner& signer) {
+    attempt.parts.question.key = signer.key;
     const TimeMs now = client::now_ms();
-    Status admitted = replays_.admit(*signer, now, request.age_ms());
+    Status admitted = replays_.admit(signer, now, attempt.request.age_ms());
     if (!admitted && admitted.error().code == Code::kRequestStale) {
         attempt.problem_members["time_ms"] = std::to_string(now.value);
     }

@@ -3,11 +3,13 @@
 #include <unistd.h>
 
 #include <algorithm>
+#include <array>
 #include <boost/json/serialize.hpp>
 
 #include "client/seller/duty.h"
 #include "client/seller/kept_editions.h"
 #include "client/seller/node_meter_ledger.h"
+#include "client/seller/open_request.h"
 #include "client/seller/samples.h"
 #include "client/seller/served_apis.h"
 #include "client/seller/service_problem.h"
@@ -65,16 +67,20 @@ ServerResponse DeliveryService::answer(const ServerRequest& request) {
         return delivery_problem(request, {Code::kMethodNotAllowed, "use GET"});
     }
     const std::string path = request.target.substr(0, request.target.find('?'));
-    const bool is_sample = path.starts_with(kSamplesPath);
-    if (!path.starts_with(client::kFilesPath) && !is_sample && !is_upload) {
+    static constexpr std::array kLoggedRoutes{
+        std::pair(client::kFilesPath, &DeliveryService::answer_download),
+        std::pair(kServedOpenPath, &DeliveryService::answer_visitor),
+        std::pair(kSamplesPath, &DeliveryService::answer_sample),
+        std::pair(kUploadsPath, &DeliveryService::answer_seller),
+        std::pair(kDownloadsPath, &DeliveryService::report_downloads)};
+    const auto* route = std::ranges::find_if(kLoggedRoutes, [&](const auto& one) { return path.starts_with(one.first); });
+    if (route == kLoggedRoutes.end()) {
         auto response =
             path.starts_with(kRoutesPath) ? show_routes(request) : answer_operator(request, path);
         return response ? *std::move(response) : delivery_problem(request, response.error());
     }
     Attempt attempt{request, {{}, {std::chrono::steady_clock::now(), request.peer}}};
-    auto response = is_upload   ? answer_seller(attempt)
-                    : is_sample ? answer_sample(attempt)
-                                : answer_download(attempt);
+    auto response = (this->*route->second)(attempt);
     if (response) {
         attempt.parts.logged.status = response->status;
         if (attempt.parts.source && !is_head) {
@@ -87,7 +93,9 @@ ServerResponse DeliveryService::answer(const ServerRequest& request) {
     attempt.parts.logged.status = delivery_status(response.error().code);
     attempt.parts.logged.outcome = response.error();
     log_.record(attempt.parts.logged);
-    return delivery_problem(request, response.error(), std::move(attempt.problem_members));
+    auto refusal = delivery_problem(request, response.error(), std::move(attempt.problem_members));
+    refusal.headers.insert(refusal.headers.end(), attempt.problem_headers.begin(), attempt.problem_headers.end());
+    return refusal;
 }
 
 Result<ServerResponse> DeliveryService::answer_operator(const ServerRequest& request,
@@ -254,6 +262,11 @@ Result<ServerResponse> DeliveryService::prepare_api(const client::Download& down
 }
 
 Result<ServerResponse> DeliveryService::prepare_file(Attempt& attempt, const AccessAnswer& access) {
+    SANQUAN_TRY_ASSIGN(auto file, open_permitted(attempt, access));
+    return prepare_opened(attempt, access, std::move(file));
+}
+
+Result<OfferedFile> DeliveryService::open_permitted(const Attempt& attempt, const AccessAnswer& access) {
     const client::Download& download = attempt.parts.question.download;
     const OfferName name{download.asset, attempt.parts.question.hosted_for};
     auto opened = open_file(name, download.edition, access.fingerprint);
@@ -264,8 +277,12 @@ Result<ServerResponse> DeliveryService::prepare_file(Attempt& attempt, const Acc
     if (!opened) {
         check_.doubt(name);
     }
-    SANQUAN_TRY_ASSIGN(auto file, std::move(opened));
-    if (settings_.keeps_copies && !(download.order.empty() && download.grant.empty())) {
+    return opened;
+}
+
+Result<ServerResponse> DeliveryService::prepare_opened(Attempt& attempt, const AccessAnswer& access, OfferedFile file) {
+    const client::Download& download = attempt.parts.question.download;
+    if (settings_.keeps_copies && (access.is_open || !download.order.empty() || !download.grant.empty())) {
         keeper_.keep(download.asset, access.fingerprint, file);
     }
     const std::size_t salt_bytes = file.salt.size();
@@ -279,6 +296,7 @@ Result<ServerResponse> DeliveryService::prepare_file(Attempt& attempt, const Acc
     if (download.range) {
         if (first >= size) {
             attempt.problem_members = {{"size", std::to_string(size)}, {"salt", to_hex(file.salt)}};
+            attempt.problem_headers.emplace_back("Content-Range", fmt::format("bytes */{}", size));
             return fail(Code::kRangeInvalid);
         }
         const std::uint64_t last = std::min(download.range->last.value_or(size), size - 1);
@@ -294,6 +312,10 @@ Result<ServerResponse> DeliveryService::prepare_file(Attempt& attempt, const Acc
     }
     SANQUAN_TRY(file.source->start(first, response.body_bytes));
     attempt.parts.source = std::move(file.source);
+    // A download that comes in parts counts once, with the part that ends the file.
+    if (first + response.body_bytes == size) {
+        count_when_sent(attempt.parts, access);
+    }
     return response;
 }
 

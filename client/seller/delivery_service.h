@@ -7,6 +7,8 @@
 
 #include "client/seller/buyer_limits.h"
 #include "client/seller/deposit_collector.h"
+#include "client/seller/download_counts.h"
+#include "client/seller/first_rows.h"
 #include "client/seller/edition_keeper.h"
 #include "client/seller/file_body.h"
 #include "client/seller/file_shelf.h"
@@ -49,6 +51,7 @@ class DeliveryService {
         const ServerRequest& request;
         FileBodyParts parts;
         boost::json::object problem_members = {};
+        HeaderList problem_headers = {};
     };
 
     Result<ServerResponse> answer_operator(const ServerRequest& request, std::string_view path);
@@ -57,14 +60,21 @@ class DeliveryService {
 
     Result<ServerResponse> show_routes(const ServerRequest& request);
 
-    // These five are in delivery_callers.cc.
+    // These six are in delivery_callers.cc.
     static Status check_names(const client::Download& download);
     Result<client::DownloadSigner> verify_for(const std::vector<std::string>& sellers,
                                               Attempt& attempt) const;
     Status identify(Attempt& attempt, const Result<client::Download>& download);
+    Status admit_once(Attempt& attempt, const client::DownloadSigner& signer);
     Result<AccessAnswer> ask_about(Attempt& attempt);
     Result<ServerResponse> answer_seller(Attempt& attempt);
 
+    // These three are in delivery_to_visitors.cc.
+    Result<ServerResponse> answer_visitor(Attempt& attempt);
+    void count_when_sent(FileBodyParts& parts, const AccessAnswer& access);
+    Result<ServerResponse> report_downloads(Attempt& attempt);
+
+    [[nodiscard]] const std::string& seller_in(const AccessQuestion& question) const { return host_ ? question.hosted_for : ledger_.seller(); }
     Result<ServerResponse> answer_sample(Attempt& attempt);
     Result<ServerResponse> answer_download(Attempt& attempt);
     Result<ServerResponse> send_permitted(Attempt& attempt, AccessAnswer access);
@@ -73,6 +83,8 @@ class DeliveryService {
     Result<OfferedFile> open_file(const OfferName& name, std::uint32_t edition,
                                   const std::string& fingerprint);
     Result<ServerResponse> prepare_file(Attempt& attempt, const AccessAnswer& access);
+    Result<OfferedFile> open_permitted(const Attempt& attempt, const AccessAnswer& access);
+    Result<ServerResponse> prepare_opened(Attempt& attempt, const AccessAnswer& access, OfferedFile file);
 
     DeliverySettings settings_;
     ServiceLog& log_;
@@ -80,6 +92,8 @@ class DeliveryService {
     ReplayGuard replays_;
     BuyerLimits limits_;
     FileShelf shelf_;
+    DownloadCounts counts_{settings_.folder};
+    FirstRows first_rows_;
     std::unique_ptr<Host> host_;  // null in a seller's own service
     OfferStock stock_{shelf_, host_ ? &host_->files() : nullptr};
     SealedService sealed_{settings_.folder, ledger_, shelf_, log_};

@@ -201,6 +201,7 @@ Result<AccessAnswer> LedgerLink::ask(const AccessQuestion& question) {
                         body.deliver(),
                         body.metered(),
                         asked + kAnswerLifetime};
+    answer.is_open = body.basis() == api::AccessAnswerBasis::kOpen;
     if (answer.code != Code::kMeterUnknown) {
         answer.meter = body.meter();
     }
@@ -223,6 +224,12 @@ std::string LedgerLink::assets_target(const std::string& asset, const std::strin
                        settings_.is_host ? "hosts" : "services", seller(),
                        asset.empty() ? "" : "&asset=", asset,
                        cursor.empty() ? "" : "&cursor=", client::encode_segment(cursor));
+}
+
+Result<std::string> LedgerLink::load_organisation_of(const KeyId& key) {
+    // A question about a sample names its signer, whatever the key's powers and the verdict are.
+    SANQUAN_TRY_ASSIGN(const auto body, get_current<api::AccessAnswer>("/v1/access?asset=-&sample=true&key=" + key.hex()));
+    return body.signer().organisation();
 }
 
 Status LedgerLink::check_ready() {

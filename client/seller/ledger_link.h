@@ -44,6 +44,7 @@ struct AccessAnswer {
     bool is_metered = false;
     SteadyTime good_until;  // no byte may be sent on this answer after that
     api::Meter meter = {};
+    bool is_open = false;  // anybody may have the file
 };
 
 struct LedgerLinkSettings {
@@ -68,6 +69,9 @@ class LedgerLink {
     // Records the delivery of a funded order unless another request has, and returns the answer that follows.
     // `recorded` tells whether this call did. kLedgerUnavailable.
     Result<AccessAnswer> deliver(const AccessQuestion& question, bool& recorded);
+
+    // Empty unless the key is live. kLedgerUnavailable.
+    Result<std::string> load_organisation_of(const KeyId& key);
 
     // Whether a current ledger accepts the delivery key. kLedgerUnavailable.
     Status check_ready();

@@ -60,4 +60,7 @@ Result<std::unique_ptr<Ledger>> connect_ledger(Session& session, const std::stri
 Result<std::unique_ptr<Ledger>> connect_ledger(Session& session, const std::string& as,
                                                std::chrono::milliseconds patience, SigningKey key);
 
+// For a visitor, whose member has neither id nor key.
+Result<std::unique_ptr<Ledger>> visit_ledger(Session& session, std::chrono::milliseconds patience);
+
 }  // namespace sanquan::trade

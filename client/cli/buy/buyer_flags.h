@@ -16,6 +16,7 @@ struct BuyerFlags {
     std::string as;
     std::chrono::milliseconds patience{30'000};
     bool yes = false;
+    bool admits_visitors = false;  // the command works without --as
 };
 
 // Of `buy`, `fetch` and `renew`.

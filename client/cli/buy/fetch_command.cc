@@ -5,6 +5,7 @@
 
 #include "client/cli/buy/commands.h"
 #include "client/cli/buy/description_text.h"
+#include "client/cli/buy/file_check.h"
 #include "client/cli/buy/folder_dialogue.h"
 #include "client/cli/buy/holding_text.h"
 #include "client/cli/buy/purchase_text.h"
@@ -24,6 +25,7 @@ namespace {
 struct FetchFlags : FileFlags, trade::FollowOptions {
     std::string pay_text;
     std::string renew_text;
+    std::string checked_file;
 };
 
 std::string unaccepted_advice(Context& context, const FetchFlags& flags,
@@ -80,6 +82,10 @@ Status fetch_folder(Context& context, const FetchFlags& flags, trade::Buyer& buy
 }
 
 Status check_output_fits(const Context& context, const FetchFlags& flags, bool is_folder) {
+    // SECURITY: a name that the provider chose must never replace one of the user's files.
+    if (flags.out.empty() && flags.overwrite) {
+        return fail(Code::kBadRequest, context.say("--overwrite needs the file's name; give it with -o", "使用 --overwrite 时，请用 -o 指定文件名"));
+    }
     if (is_folder && flags.edition != 0) {
         return fail(Code::kBadRequest,
                     context.say("--edition saves one file; give -o a file's name",
@@ -94,6 +100,10 @@ Status check_output_fits(const Context& context, const FetchFlags& flags, bool i
 }
 
 Status run_fetch(Context& context, FetchFlags& flags, trade::Buyer& buyer) {
+    if (!flags.checked_file.empty()) {
+        SANQUAN_TRY_ASSIGN(const auto asset, trade::find_asset_of(buyer, flags.what));
+        return check_downloaded_file(context, buyer, asset, flags.checked_file);
+    }
     SANQUAN_TRY_ASSIGN(flags.max_price, parse_money_flag(context, flags.max_price_text));
     SANQUAN_TRY_ASSIGN(flags.pay, parse_money_flag(context, flags.pay_text));
     SANQUAN_TRY_ASSIGN(flags.renew_up_to, parse_money_flag(context, flags.renew_text));
@@ -103,6 +113,9 @@ Status run_fetch(Context& context, FetchFlags& flags, trade::Buyer& buyer) {
     }
     const bool is_folder = trade::names_folder(flags.out);
     SANQUAN_TRY(check_output_fits(context, flags, is_folder));
+    if (flags.out.empty()) {
+        SANQUAN_TRY_ASSIGN(flags.out, trade::find_file_name(buyer, flags));
+    }
     Status fetched =
         is_folder ? fetch_folder(context, flags, buyer) : fetch_file(context, flags, buyer);
     const Code code = fetched ? Code::kOk : fetched.error().code;
@@ -120,19 +133,26 @@ void add_fetch(Subcommand& app, Context& context) {
     auto* command = app.add_command(
         "fetch", "Download a file under your licence, as its new owner, or from the open channel",
         "凭已有许可、以新所有权人身份或从开放渠道下载文件",
-        "sanquan fetch ASSET -o rain.csv --as lake-ferry\n"
+        "sanquan fetch 'Scenic spots'\n"
+        "  sanquan fetch ASSET -o rain.csv --as lake-ferry\n"
         "  sanquan fetch ASSET -o rain/ --follow --renew-up-to 300.00:CNY --as lake-ferry");
     command->add_note(
+        "Open data needs no key and no --as. Without -o, the file keeps its registered name.\n"
         "A counted or paid licence spends one use per download, and none for resuming.\n"
         "A folder gets every edition that your licence includes. Its top level holds the files to "
         "use.\n\n",
+        "无条件开放的数据无需密钥和 --as。省略 -o 时，按登记的文件名保存。\n"
         "计次或按次付费的许可，每次下载消耗一次使用次数，续传不消耗。\n指定目录时，下载许可包含的全"
         "部版次；目录顶层即为当前应使用的文件。\n\n");
     command->add_options(
         {{"what", &flags->what, "Asset code, or the id of your order, grant or listing",
           "资产编码，或本方的订单、授权、挂牌编号", mandatory()}});
     add_file_flags(*command, context, *flags, *flags, flags->purpose);
+    flags->admits_visitors = true;
+    command->get_option("--as")->required(false);
+    command->get_option("--out")->required(false);
     command->add_options({
+        {"--check", &flags->checked_file, "Only check that this file is a registered edition", "不下载，只核对该文件是否为登记的版次", not_with("--out")},
         {"--edition", &flags->edition, "This edition (default: the newest that you may have)",
          "指定版次（默认为本方可获得的最新版次）", from_to(1U, UINT32_MAX - 1)},
         {"--follow", &flags->follows, "Keep running, and fetch each edition as it appears",

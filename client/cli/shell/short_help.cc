@@ -27,7 +27,7 @@ constexpr std::pair<std::string_view, const char*> kCommonOptions[] = {
     {"buy", "purpose max-price inspect complain yes"},
     {"call", "limit data out yes"},
     {"deals", "day from to party asset"},
-    {"fetch", "edition follow max-price yes"},
+    {"fetch", "out as edition follow check max-price yes"},
     {"journal", "day from to party asset kind"},
     {"network create", "validators kind strict policy plan host base-port"},
     {"practice", "offices validators company dir"},

@@ -49,7 +49,7 @@ class TitleSearch {
                 SANQUAN_TRY(add_listings(kind));
                 break;
             case Titled::kHeldAsset:
-                SANQUAN_TRY(add_holdings());
+                SANQUAN_TRY(caller_.empty() ? Status() : add_holdings());
                 break;
             case Titled::kAsset:
             case Titled::kOwnAsset:

@@ -3,6 +3,8 @@
 #include "client/portal/local/local_bank.h"
 #include "client/portal/seller_forwarder.h"
 #include "client/portal/site.h"
+#include "client/seller/open_request.h"
+#include "client/support/site_address.h"
 
 namespace sanquan::portal {
 namespace {
@@ -42,8 +44,9 @@ void answer_browser(const ConsoleFiles& files, NodeForwarder nodes, LocalDeliver
     SellerForwarder sellers;
     while (const auto request = browser.read()) {
         const std::string path = request->path();
+        const bool is_open_file = path.starts_with(seller::kOpenPath);
         if (!names_this_machine(*request) ||
-            !is_from_site(*request, "http://" + request->header("host"), files.contains(path))) {
+            !is_from_site(*request, "http://" + request->header("host"), is_open_file || files.contains(path))) {
             browser.refuse(403,
                            {Code::kForbidden, "open the address that `sanquan console` printed"});
         } else if ((path.starts_with(kDeliveryPath) || path.starts_with(kBankPath)) &&
@@ -59,6 +62,8 @@ void answer_browser(const ConsoleFiles& files, NodeForwarder nodes, LocalDeliver
             answer_with_papers(papers, *request, browser);
         } else if (is_for_nodes(*request)) {
             nodes.forward(*request, browser);
+        } else if (is_open_file) {
+ sellers.forward_open(*request, nodes, browser);
         } else if (path.starts_with(kSellersPath)) {
             sellers.forward(*request, nodes, browser);
         } else {
@@ -75,6 +80,7 @@ Status run_local_console(Session& session, const LocalConsole& console, ConsoleF
     LocalDelivery delivery(session);
     LocalBank local_bank(session, console.bank_folder);
     const auto begin = [&](std::uint16_t port) {
+        note_console_address(session, "http://127.0.0.1:" + std::to_string(port));
         console.on_listening(port);
         delivery.resume(console.on_resumed);
     };

@@ -6,6 +6,7 @@
 #include "client/lib/transaction_builder.h"
 #include "client/support/answer.h"
 #include "client/support/http/curl.h"
+#include "client/support/site_address.h"
 #include "client/support/write_file.h"
 #include "ledger/codec/strict_json.h"
 
@@ -15,10 +16,7 @@ Result<PaperPost> PaperPost::open(Session& session, const std::string& named) {
     PaperPost post;
     SANQUAN_TRY_ASSIGN(post.chain_, session.chain());
     SANQUAN_TRY_ASSIGN(post.nodes_, session.all_nodes());
-    std::error_code error;
-    const auto home = std::filesystem::is_directory(session.profile_dir, error)
-                          ? session.profile_dir
-                          : session.profile_dir.parent_path();
+    const auto home = profile_home(session);
     post.folder_ = home / "console-papers";
     PaperStore(post.folder_, 0).erase_expired(client::now_ms());
     std::ifstream(home / "papers.url") >> post.url_;

@@ -24,6 +24,7 @@ struct Buyer {
     std::chrono::milliseconds patience;  // with a silent seller
 
     [[nodiscard]] const std::string& id() const { return ledger.member().id; }
+    [[nodiscard]] bool is_visitor() const { return id().empty(); }
     [[nodiscard]] const Chain& chain() const { return ledger.member().chain; }
 
     // The failure, with the adviser's words for the obstacle.

@@ -102,9 +102,14 @@ bool names_folder(const std::filesystem::path& path) {
 
 std::string edition_file_name(const wire::EditionRecord& edition) {
     const std::string& given = edition.name().empty() ? edition.date() : edition.name();
-    const auto characters = split_characters(given.empty() ? "edition" : std::string_view(given));
     std::string name = fmt::format("{0:06}", edition.original());
     name += edition.original() == edition.number() ? "-" : fmt::format(".{0}-", edition.number());
+    return name + safe_file_name(given.empty() ? "edition" : std::string_view(given));
+}
+
+std::string safe_file_name(std::string_view given) {
+    const auto characters = split_characters(given);
+    std::string name;
     for (std::size_t at = characters.size() - std::min(characters.size(), kNameCharactersMax);
          at < characters.size(); ++at) {
         name += is_safe_in_name(characters[at]) ? characters[at] : "_";

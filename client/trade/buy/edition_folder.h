@@ -7,6 +7,7 @@
 #include <filesystem>
 #include <memory>
 #include <string>
+#include <string_view>
 #include <utility>
 #include <vector>
 
@@ -17,6 +18,9 @@ namespace sanquan::trade {
 
 // Whether the path ends in a slash, or is a folder.
 bool names_folder(const std::filesystem::path& path);
+
+// The end of a name that a seller chose, with "_" for each character that is unsafe in a file's name.
+std::string safe_file_name(std::string_view given);
 
 // "000012-rain.csv", or "000012.31-fixed.csv" for edition 31, which corrects edition 12.
 // SECURITY: the seller chose the name, so it must neither leave the folder nor hide the file.

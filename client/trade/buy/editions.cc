@@ -1,5 +1,6 @@
 #include "client/trade/buy/editions.h"
 
+#include <algorithm>
 #include <utility>
 
 #include "client/lib/ledger_client.h"
@@ -60,6 +61,22 @@ Result<Edition> load_edition(Buyer& buyer, const std::string& asset, std::uint32
                            editions_target(asset) + '/' + std::to_string(number) +
                            (grant.empty() ? "" : "?grant=" + client::percent_encode(grant)))));
     return read_edition(answer.edition());
+}
+
+Result<std::optional<Edition>> find_edition_with(Buyer& buyer, const std::string& asset, const Bytes& content) {
+    std::string cursor;
+    for (std::uint32_t before = UINT32_MAX;;) {
+        SANQUAN_TRY_ASSIGN(const auto page, load_editions(buyer, asset, "newest=true&limit=200" + cursor));
+        const auto found = std::ranges::find_if(page.editions, [&](const Edition& one) { return one.record.content() == content; });
+        if (found != page.editions.end()) {
+            return *found;
+        }
+        if (page.next == 0 || page.next >= before) {
+            return std::nullopt;
+        }
+        before = page.next;
+        cursor = "&before=" + std::to_string(before);
+    }
 }
 
 Result<SeriesHead> load_series_head(Buyer& buyer, const std::string& asset) {

@@ -5,7 +5,9 @@
 #include <utility>
 
 #include "client/lib/ledger_client.h"
+#include "client/seller/open_request.h"
 #include "client/support/answer.h"
+#include "client/trade/buy/edition_folder.h"
 #include "client/trade/buy/editions.h"
 #include "client/trade/buy/offer.h"
 #include "ledger/codec/json_format.h"
@@ -75,8 +77,33 @@ Result<Code> find_deeper_refusal(Buyer& buyer, const std::string& asset, Code co
     return is_owner ? Code::kOwnerHasNoDownload : code;
 }
 
+Result<api::OpenFileAnswer> load_open_file(Buyer& buyer, const std::string& asset, std::uint32_t edition) {
+    return api::OpenFileAnswer::read(buyer.ledger.get(seller::OpenRequest{asset, edition}.node_target()));
+}
+
+Result<Access> find_visitors_access(Buyer& buyer, const Asking& asking, const std::string& asset) {
+    const auto file = load_open_file(buyer, asset, asking.edition);
+    // An older node lacks the route.
+    if (file ? find_code(file->code()) == Code::kAccessNotOpen : file.error().code == Code::kNotFound) {
+        return fail(Code::kAuthenticationRequired,
+                    buyer.session.say("{0} is not open data, so it needs a member's key; name your organisation with --as",
+                                      "{0} 不是无条件开放的数据，须凭会员密钥下载；请用 --as 指定本方机构", asset));
+    }
+    SANQUAN_TRY(file);
+    Access access;
+    access.code = find_code(file->code()).value_or(Code::kBadAnswer);
+    access.what.seller = file->seller();
+    access.what.asset = file->asset();
+    access.what.edition = access.edition = static_cast<std::uint32_t>(file->edition());
+    access.content = from_hex(file->fingerprint()).value_or(Bytes());
+    return access;
+}
+
 // Prefers a way that spends no use: the open channel, ownership, an unmetered licence, or a download that has begun.
 Result<Access> find_access_to_asset(Buyer& buyer, const Asking& asking, const std::string& code) {
+    if (buyer.is_visitor()) {
+ return find_visitors_access(buyer, asking, code);
+}
     const std::string asset = "asset=" + client::percent_encode(code);
     // An owner's download must be signed, so the ledger offers it only for a key.
     const SigningKey* key = buyer.ledger.member().key;
@@ -111,6 +138,9 @@ Result<Access> find_access_to_asset(Buyer& buyer, const Asking& asking, const st
 }
 
 Result<Access> find_access(Buyer& buyer, const Asking& asking, std::string what) {
+    if (buyer.is_visitor()) {
+ return find_visitors_access(buyer, asking, what);
+}
     if (what.starts_with("L-")) {
         SANQUAN_TRY_ASSIGN(const Offer offer, load_offer(buyer, what));
         SANQUAN_TRY_ASSIGN(const auto own, load_own_purchase(buyer, what));
@@ -248,7 +278,7 @@ Status fetch_by(FetchReport& report, Buyer& buyer, const FetchOptions& options, 
 // An order that is named, or not settled yet, gives what it delivers.
 Result<std::optional<Edition>> find_later_edition(Buyer& buyer, const FetchOptions& options,
                                                   const Access& access) {
-    if (options.edition != 0 || options.what.starts_with("O-") || !access.what.order.empty() ||
+    if (options.edition != 0 || buyer.is_visitor() || options.what.starts_with("O-") || !access.what.order.empty() ||
         access.what.asset.empty() || lacks_licence(access.code)) {
         return std::nullopt;
     }
@@ -309,6 +339,26 @@ Result<std::string> find_asset_of(Buyer& buyer, const std::string& what) {
     SANQUAN_TRY_ASSIGN(const Access access, find_access(buyer, {}, what));
     return access.what.asset.empty() ? fail(access.code, what)
                                      : Result<std::string>(access.what.asset);
+}
+
+bool is_open_file_gone(Buyer& buyer, const std::string& asset, std::uint32_t edition) {
+    const auto file = load_open_file(buyer, asset, edition);
+    return file && file->gone();
+}
+
+Result<std::string> find_file_name(Buyer& buyer, const FetchOptions& options) {
+    SANQUAN_TRY_ASSIGN(const std::string asset, find_asset_of(buyer, options.what));
+    // Whoever may not read these names is told why by the fetch itself.
+    const auto edition = options.edition == 0
+        ? find_newest_edition(buyer, asset, {}).value_or(std::nullopt).value_or(Edition())
+        : load_edition(buyer, asset, options.edition).value_or(Edition());
+    std::string name = edition.record.name();
+    if (name.empty()) {
+        name = load_open_file(buyer, asset, options.edition).value_or(api::OpenFileAnswer()).name();
+    }
+    name = safe_file_name(name);
+    name.erase(0, name.find_first_not_of(".-"));
+    return name.empty() ? safe_file_name(asset) : name;
 }
 
 FetchReport fetch(Buyer& buyer, const FetchOptions& options, FetchListener& listener) {

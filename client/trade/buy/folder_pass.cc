@@ -113,7 +113,9 @@ class FolderPass {
     // The licence that includes the edition, or the asset for an owner and the open channel. Empty if there is none.
     Result<std::string> find_entitlement(const Edition& edition, bool& is_paused) {
         if (grants_.empty()) {
-            return edition.record.withdrawn_ms() == 0 ? asset_ : std::string();
+            const bool is_gone = edition.record.withdrawn_ms() != 0 ||
+                                 (edition.record.replaced_ms() != 0 && is_open_file_gone(buyer_, asset_, edition.number()));
+            return is_gone ? std::string() : asset_;
         }
         for (const std::string& grant : grants_) {
             SANQUAN_TRY_ASSIGN(const Edition asked,

@@ -162,6 +162,7 @@ Result<std::unique_ptr<Router>> make_router(LedgerService& ledger, AdmissionGate
     add_party_routes(*router, context);
     add_market_routes(*router, context);
     add_access_routes(*router, context);
+    add_open_routes(*router, context);
     add_served_routes(*router, context);
     add_host_routes(*router, context);
     add_team_routes(*router, context);

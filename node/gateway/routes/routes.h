@@ -39,6 +39,7 @@ void add_edition_routes(Router& router, const RouteContextPtr& context);
 void add_holding_routes(Router& router, const RouteContextPtr& context);
 void add_catalogue_routes(Router& router, const RouteContextPtr& context);
 void add_market_routes(Router& router, const RouteContextPtr& context);
+void add_open_routes(Router& router, const RouteContextPtr& context);
 void add_access_routes(Router& router, const RouteContextPtr& context);
 void add_served_routes(Router& router, const RouteContextPtr& context);
 void add_host_routes(Router& router, const RouteContextPtr& context);
