@@ -16,7 +16,7 @@ export default defineConfig(({ mode }) => {
       outDir: process.env.SANQUAN_CONSOLE_DIR ?? 'dist',
       emptyOutDir: !offline,
       assetsInlineLimit: 0, // The Content-Security-Policy forbids data: addresses.
-      cssCodeSplit: offline, // A node serves at most 200 files, so all pages share one style sheet.
+      cssCodeSplit: offline, // A node serves at most 400 files, so all pages share one style sheet.
       modulePreload: { polyfill: false },
       reportCompressedSize: false,
       chunkSizeWarningLimit: 800,

@@ -9,7 +9,7 @@ namespace {
 
 namespace fs = std::filesystem;
 
-constexpr std::size_t kFilesMax = 200;
+constexpr std::size_t kFilesMax = 400;
 constexpr std::uintmax_t kFileBytesMax = 4U << 20U;
 constexpr std::array<std::pair<std::string_view, std::string_view>, 8> kTypes = {
     {{".html", "text/html; charset=utf-8"},
@@ -72,7 +72,7 @@ Result<ConsoleFiles> load_console_files(const fs::path& folder) {
             continue;
         }
         if (files.size() == kFilesMax) {
-            return fail(Code::kBadConfig, folder.string() + " contains more than 200 files");
+            return fail(Code::kBadConfig, folder.string() + " contains more than 400 files");
         }
         SANQUAN_TRY_ASSIGN(auto content, read_file(entry->path()));
         const std::string path = ("/console" / entry->path().lexically_relative(folder)).string();

@@ -24,7 +24,7 @@ using ConsoleFiles = std::map<std::string, ConsoleFile>;
 // PREFIX/share/sanquan/console for a program in PREFIX/bin; empty when no console is installed there.
 std::filesystem::path installed_console();
 
-// Loads the web files below `folder`; kIo, or kBadConfig for more than 200 files or one above 4 MiB.
+// Loads the web files below `folder`; kIo, or kBadConfig for more than 400 files or one above 4 MiB.
 Result<ConsoleFiles> load_console_files(const std::filesystem::path& folder);
 
 }  // namespace sanquan
