@@ -762,6 +762,7 @@ paths:
         - {$ref: "#/components/parameters/AssetCode"}
         - {name: seller, in: query, description: "default: who lists or operates it, or else an owner", schema: {type: string}}
         - {name: price, in: query, description: "minor units and currency, such as 50000:CNY", schema: {type: string}}
+        - {name: way, in: query, description: "Shows the steps to this provision instead of a sale, until the owners have stated one", schema: {type: string, enum: [open, application, shared]}}
         - {name: term_ms, in: query, description: "of a licence", schema: {type: integer, format: int64, minimum: 0}}
         - {name: purpose, in: query, description: "separated by commas", schema: {type: string}}
         - {name: exchange, in: query, schema: {type: string}}
@@ -2039,7 +2040,7 @@ paths:
         - {name: asset, in: query, description: "Alone, it asks about the open channel. With `key`, it also asks whether the buyer of the asset, or an office that reviews it, may download it", schema: {type: string}}
         - {name: order, in: query, schema: {type: string}}
         - {name: grant, in: query, schema: {type: string}}
-        - {name: edition, in: query, description: "Asks about this edition instead of what was delivered; not with `sample`, `calls` or `meter`", schema: {type: integer, minimum: 1}}
+        - {name: edition, in: query, description: "Asks about this edition instead of what was delivered; not with `sample`, `calls` or `meter`", schema: {oneOf: [{type: integer, minimum: 1}, {type: string, enum: [newest]}]}}
         - {name: use, in: query, description: "The reference of the record_use that pays for this download", schema: {type: string}}
         - {name: key, in: query, description: "The id of the key that signed the download request", schema: {type: string}}
         - {name: meter, in: query, description: "Asks whether a call on this meter may be answered", schema: {type: string}}
@@ -2079,6 +2080,7 @@ paths:
                   deliver: {type: boolean, description: "The delivery must be recorded before the first byte"}
                   metered: {type: boolean, description: "Each download spends a use"}
                   paid_by_use: {type: boolean}
+                  file: {type: string, description: "the name under which the owners provide the file"}
                   calls: {$ref: "#/components/schemas/CallOffer"}
                   meter: {$ref: "#/components/schemas/Meter"}
                   sealed: {$ref: "#/components/schemas/SealedOrder"}
@@ -3494,6 +3496,19 @@ components:
         steps: {type: array, items: {$ref: "#/components/schemas/SaleStep"}}
         seller: {type: string}
         on_sale: {type: boolean, description: "a listing can be ordered now"}
+        provision:
+          type: object
+          description: The owners' statement. The steps then lead to it instead of a sale, unless the question names a price.
+          required: [statement, way, file, terms, conditions, offices, in_force]
+          properties:
+            statement: {type: string}
+            way: {type: string, description: "open, application or shared"}
+            file: {type: string}
+            terms: {type: string, description: "the terms of use"}
+            conditions: {type: array, items: {type: string}}
+            offices: {type: array, items: {type: string}}
+            in_force: {type: boolean, description: "an authority has approved this way"}
+        obtainable: {type: boolean, description: "with `provision`: nothing stops the file, and a service or host delivers it"}
         rules: {type: integer, description: "the rules version in force"}
         grant: {type: string, description: "under which the seller can list"}
         grant_until_ms: {$ref: "#/components/schemas/Number64", description: "the end of that grant, or the latest end of a new one"}
@@ -3950,7 +3965,7 @@ components:
         asset: {type: string}
         seller: {type: string}
         since_ms: {$ref: "#/components/schemas/Number64"}
-        code: {type: string, enum: [OK, RAW_DATA_NOT_HOSTED, NOT_A_HOST]}
+        code: {type: string, enum: [OK, RAW_DATA_NOT_HOSTED, NOT_A_HOST, PROVISION_ENDED]}
         listing: {type: string}
         listed: {type: boolean}
         sold: {type: boolean}

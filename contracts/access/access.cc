@@ -4,6 +4,7 @@
 #include "contracts/access/review_access.h"
 #include "contracts/core/explain.h"
 #include "contracts/parties/team_keys.h"
+#include "contracts/policy/provision.h"
 #include "contracts/rights/clock.h"
 #include "contracts/rights/rights_query.h"
 
@@ -17,9 +18,13 @@ Verdict judge_access(const ReadView& view, const Context& now, const AccessQuest
         return judge_sample(view, now, question, access);
     }
     if (!question.names_licence()) {
-        return is_in_open_channel(view, question.asset)
-                   ? judge_open_file(view, now, question, access)
-                   : judge_owners_file(view, now, question, access);
+        if (is_open_data(view, now, question.asset)) {
+            return judge_open_file(view, now, question, access);
+        }
+        const Verdict verdict = judge_owners_file(view, now, question, access);
+        return !access.terms && approved_way(view, question.asset) == ProvisionWay::kOpen
+                   ? refuse(Code::kProvisionEnded)
+                   : verdict;
     }
     // SECURITY: somebody else's order looks like one that does not exist.
     std::optional<AccessTerms>& terms = access.terms = terms_of_licence(view, now, question);

@@ -15,9 +15,13 @@
 #include "ledger/codec/sealed.pb.h"
 #include "ledger/codec/state_market.pb.h"
 #include "ledger/codec/state_party.pb.h"
+#include "ledger/model/provision.h"
 #include "ledger/state/read_view.h"
 
 namespace sanquan::contracts {
+
+// In place of an edition's number: the newest that is out, as corrected.
+inline constexpr std::uint32_t kNewestEdition = UINT32_MAX;
 
 struct AccessQuestion {
     std::string asker;  // the seller, its host or the holder; anybody for the open channel
@@ -80,5 +84,12 @@ Code decide_edition(const ReadView& view, const BlockContext& block,
 // What would keep every buyer of this listing from downloading the file, or kOk. An order's own question may find more.
 Code decide_listed_file(const ReadView& view, const BlockContext& block,
                         const wire::CreateListing& listing);
+
+// What keeps the newest file from everybody to whom it is provided, or kOk. kNotDeliverable: no service or host delivers it.
+Code decide_provided_file(const ReadView& view, const BlockContext& block, const std::string& code);
+
+// How the asset's file can be had without a price, if it can be had now.
+std::optional<ProvisionWay> obtainable_way(const ReadView& view, const BlockContext& block,
+                                           const std::string& code);
 
 }  // namespace sanquan::contracts

@@ -5,6 +5,7 @@
 #include "contracts/core/records.h"
 #include "contracts/gate/hosting.h"
 #include "contracts/gate/licensee.h"
+#include "contracts/policy/provision.h"
 #include "contracts/rights/asset_records.h"
 #include "contracts/rights/asset_rules.h"
 #include "contracts/rights/rights_query.h"
@@ -64,10 +65,23 @@ Verdict require_servable(const ReadView& view, const Context& now, const AccessT
     if (terms.fingerprint.empty()) {
         return refuse(Code::kAccessNoContent);
     }
-    return is_raw_public_data(view, now, terms.asset, terms.fingerprint) &&
-                   !is_in_open_channel(view, terms.asset)
-               ? refuse(Code::kAccessRawPublicData)
-               : kPass;
+    if (is_open_data(view, now, terms.asset)) {
+        return kPass;
+    }
+    const bool is_raw = is_raw_public_data(view, now, terms.asset, terms.fingerprint);
+    const bool needs_consent =
+        is_raw || approved_way(view, terms.asset) ||
+        find_consent(view, now, kDeliveryConsentForm, terms.asset, terms.holder);
+    if (needs_consent && terms.basis == AccessBasis::kGrant && is_owners_gift(view, terms.grant)) {
+        if (const Verdict named = may_receive(view, now, terms.asset, terms.holder);
+            named.refused()) {
+            const bool misleads = !is_raw && named.refusal().code == Code::kAccessRawPublicData;
+            return misleads ? refuse(Code::kProvisionEnded) : named;
+        }
+        // Other gifts need no review.
+        return tradable(view, now, terms.asset, {});
+    }
+    return is_raw ? refuse(Code::kAccessRawPublicData) : kPass;
 }
 
 Verdict check_licensed_file(const ReadView& view, const Context& now, const AccessTerms& terms,

@@ -12,7 +12,6 @@ namespace sanquan::contracts::questions {
 // terms.cc: Who gives which bytes to whom, and on what terms?
 std::optional<AccessTerms> terms_of_licence(const ReadView& view, const Context& now,
                                             const AccessQuestion& question);
-bool is_in_open_channel(const ReadView& view, const std::string& code);
 AccessTerms terms_of_open_channel(const ReadView& view, const std::string& code);
 
 // askers.cc: Who may ask?

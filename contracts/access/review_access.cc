@@ -11,6 +11,7 @@
 #include "contracts/core/records.h"
 #include "contracts/gate/hosting.h"
 #include "contracts/parties/team_keys.h"
+#include "contracts/policy/provision.h"
 #include "contracts/policy/withdrawn_content.h"
 #include "contracts/rights/asset_records.h"
 #include "contracts/rights/asset_rules.h"
@@ -94,7 +95,11 @@ Verdict check_reviewed_data(const ReadView& view, const Context& now, const Acce
         stopped && !judges_stop_by(view, now, terms, stopped->stop().by())) {
         return refuse(Code::kEditionStopped);
     }
-    return is_raw_public_data(view, now, code, content)
+    // The provider's answer to the office's request is a consent that names its recipient.
+    const auto provision = find_provision(view, now, code);
+    const bool has_consent =
+        terms.basis == AccessBasis::kReview && provision && provision->provider == terms.seller;
+    return !has_consent && is_raw_public_data(view, now, code, content)
                ? refuse(Code::kAccessRawPublicData)
                : require_not_withdrawn(view, now, code, content);
 }

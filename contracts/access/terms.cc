@@ -161,13 +161,6 @@ std::optional<AccessTerms> terms_of_licence(const ReadView& view, const Context&
                            : terms_of_order(view, now, order));
 }
 
-bool is_in_open_channel(const ReadView& view, const std::string& code) {
-    const auto record = peek<tables::Channel>(view, code);
-    // A revision may have narrowed the access level since the channel was set.
-    return record && record->channel() == wire::CHANNEL_OPEN &&
-           load_asset(view, code).access() == wire::PUBLIC;
-}
-
 AccessTerms terms_of_open_channel(const ReadView& view, const std::string& code) {
     const wire::AssetRecord asset = load_asset(view, code);
     AccessTerms terms;

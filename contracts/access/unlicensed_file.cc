@@ -10,6 +10,7 @@
 #include "contracts/gate/former_seller.h"
 #include "contracts/gate/gate.h"
 #include "contracts/market/listings/sealed_offer.h"
+#include "contracts/policy/provision.h"
 #include "contracts/policy/withdrawn_content.h"
 #include "contracts/rights/asset_rules.h"
 #include "contracts/rights/content_verdicts.h"
@@ -72,6 +73,11 @@ Verdict judge_sample(const ReadView& view, const Context& now, const AccessQuest
 Verdict judge_open_file(const ReadView& view, const Context& now, const AccessQuestion& question,
                         Access& access) {
     access.terms = terms_of_open_channel(view, question.asset);
+    if (const auto provision = find_provision(view, now, question.asset)) {
+        access.terms->seller = provision->provider;
+        // SECURITY: whoever asks, a frozen provider gives nothing.
+        SANQUAN_TRY_PASS(require_active(view, now, provision->provider));
+    }
     SANQUAN_TRY_PASS(choose_edition(view, now, question.edition, *access.terms));
     SANQUAN_TRY_PASS(
         check_open_file(view, now, *access.terms, giver_of(question), Way::kOpenChannel));

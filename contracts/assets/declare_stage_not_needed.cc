@@ -3,6 +3,7 @@
 #include "contracts/core/checks.h"
 #include "contracts/core/explain.h"
 #include "contracts/core/operations.h"
+#include "contracts/policy/provision.h"
 #include "contracts/rights/asset_records.h"
 #include "contracts/rights/asset_rules.h"
 #include "contracts/rights/sources.h"
@@ -24,8 +25,7 @@ Verdict DeclareStageNotNeededContract::check(const Preflighted<Operation>& stage
     SANQUAN_TRY_PASS(certified(view, stage.context, operation.asset()));
     const wire::Action action =
         operation.stage() == wire::AGGREGATED ? wire::AGGREGATE : wire::PROCESS;
-    SANQUAN_TRY_PASS(
-        holds_right(view, stage.context, stage.context.sender, operation.asset(), action));
+    SANQUAN_TRY_PASS(may_prepare(view, stage.context, operation.asset(), action));
     SANQUAN_TRY_PASS(sources_granted(view, stage.context, operation.asset()));
     const wire::AssetRecord asset = load_asset(view, operation.asset());
     if (share_of(asset, stage.context.sender) > 0 &&

@@ -2,6 +2,7 @@
 // owner.
 #include "contracts/core/explain.h"
 #include "contracts/core/operations.h"
+#include "contracts/policy/provision.h"
 #include "contracts/rights/asset_records.h"
 #include "contracts/rights/asset_rules.h"
 #include "contracts/rights/grant_chain.h"
@@ -14,7 +15,7 @@ namespace {
 // signing.
 Verdict owners_operate(const wire::LicenseAsset& operation, const Context& context,
                        const ReadView& view) {
-    SANQUAN_TRY_PASS(holds_right(view, context, context.sender, operation.asset(), wire::PROCESS));
+    SANQUAN_TRY_PASS(may_prepare(view, context, operation.asset(), wire::PROCESS));
     const wire::AssetRecord asset = load_asset(view, operation.asset());
     if (share_of(asset, context.sender) == 0) {
         return refuse(Code::kLicenceMissing, {fact("sender", context.sender)},

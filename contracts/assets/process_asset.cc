@@ -14,6 +14,7 @@
 #include "contracts/core/checks.h"
 #include "contracts/core/explain.h"
 #include "contracts/core/operations.h"
+#include "contracts/policy/provision.h"
 #include "contracts/rights/asset_life_cycle.h"
 #include "contracts/rights/asset_records.h"
 #include "contracts/rights/asset_rules.h"
@@ -126,8 +127,12 @@ Verdict may_process(const wire::ProcessAsset& operation, const Context& context,
         return may_act_under(view, context, operation.grant(), context.sender, operation.asset(),
                              wire::PROCESS);
     }
-    SANQUAN_TRY_PASS(holds_right(view, context, context.sender, operation.asset(), wire::PROCESS));
     const wire::AssetRecord asset = load_asset(view, operation.asset());
+    // Any other processing makes a product, which stays the franchise's business.
+    const bool is_upkeep = operation.has_edition() || asset.source_class() == wire::PERSONAL_DATA;
+    SANQUAN_TRY_PASS(
+        is_upkeep ? may_prepare(view, context, operation.asset(), wire::PROCESS)
+                  : holds_right(view, context, context.sender, operation.asset(), wire::PROCESS));
     return share_of(asset, context.sender) > 0 ? require_owner_signatures(view, context, asset)
                                                : kPass;
 }

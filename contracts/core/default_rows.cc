@@ -66,6 +66,10 @@ constexpr auto kRowsOf5 = std::to_array<DefaultRow>({
 #include "contracts/rows/reviews_5.def"
 });
 
+constexpr auto kRowsOf6 = std::to_array<DefaultRow>({
+#include "contracts/rows/provision_6.def"
+});
+
 #undef SANQUAN_ENTRY
 #undef SANQUAN_FORM
 #undef SANQUAN_REQUIREMENT
@@ -105,7 +109,7 @@ RowsByTable tables_of(std::span<const DefaultRow> entries) {
 // What each version after the first with rows adds or replaces.
 std::span<const RowsByTable> later_changes() {
     static const std::array kChanges = {tables_of(kRowsOf3), tables_of(kRowsOf4),
-                                        tables_of(kRowsOf5)};
+                                        tables_of(kRowsOf5), tables_of(kRowsOf6)};
     static_assert(std::tuple_size_v<decltype(kChanges)> == kNewestRules - kFirstRowRules);
     return kChanges;
 }

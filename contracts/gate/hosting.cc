@@ -8,6 +8,7 @@
 #include "contracts/core/explain.h"
 #include "contracts/core/records.h"
 #include "contracts/money/meter_records.h"
+#include "contracts/policy/provision.h"
 #include "contracts/rights/asset_records.h"
 #include "contracts/rights/asset_rules.h"
 #include "contracts/rights/content_ties.h"
@@ -41,12 +42,38 @@ Verdict require_host_standing(const ReadView& view, const Context& context,
                                                : refuse(Code::kNotAHost, {fact("host", host)});
 }
 
+// The host then keeps its copy as long as any other, whereas it deletes what it may not hold at once.
+bool has_provision_ended(const ReadView& view, const Context& context, const Hosting& hosting,
+                         bool has_consent) {
+    const std::string& code = hosting.asset;
+    const bool is_stated = find_provision(view, context, code).has_value();
+    if (has_consent) {
+        return !is_stated && approved_way(view, code);
+    }
+    return is_agreed(view, hosting) &&
+           (or_blank(peek<tables::Channel>(view, code))->channel() == wire::CHANNEL_OPEN ||
+            (!is_stated && exists<tables::ChannelBasis>(view, code)));
+}
+
 Verdict require_hostable_data(const ReadView& view, const Context& context,
                               const Hosting& hosting) {
     const std::string& code = hosting.asset;
     const bool is_raw =
         is_raw_public_data(view, context, code, peek_asset(view, code)->content()) ||
         (!hosting.content.empty() && is_raw_public_data(view, context, code, hosting.content));
+    if (is_raw && context.has(Change::kProvision)) {
+        if (is_open_data(view, context, code)) {
+            return kPass;
+        }
+        const bool has_consent =
+            find_consent(view, context, kHostingConsentForm, code, hosting.host).has_value();
+        if (has_provision_ended(view, context, hosting, has_consent)) {
+            return refuse(Code::kProvisionEnded, {fact("asset", code)});
+        }
+        if (has_consent) {
+            return kPass;
+        }
+    }
     return is_raw ? refuse(Code::kRawDataNotHosted, {fact("asset", code)},
                            {fact("operation", "process_asset")})
                   : kPass;

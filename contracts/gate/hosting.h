@@ -4,7 +4,8 @@
 //  2. A host is an active exchange or platform company that offers hosting. The seller names it for each asset.
 //  3. The host records deliveries, releases the months of subscriptions and reports missing files. It does nothing else for
 //     the seller, and neither answers calls nor seals copies.
-//  4. Raw public data is never hosted. This and the host's standing are asked each time, so a later change counts at once.
+//  4. Raw public data is hosted only from rules version 6 on, if it is open or its owners' consent names the host.
+//     This and the host's standing are asked each time, so a later change counts at once.
 //  5. A host never judges an order that it may have served, even after the seller has left.
 //
 // The tables are empty before rules version 4, so their readers need no test of the version.
@@ -50,7 +51,7 @@ struct Hosting {
 Verdict may_begin_hosting(const ReadView& view, const Context& context, const Hosting& hosting);
 // Whether the seller has signed it, and nobody has ended it.
 bool is_agreed(const ReadView& view, const Hosting& hosting);
-// Whether it is in force: kNotHosted, kNotAHost, kRawDataNotHosted.
+// Whether it is in force: kNotHosted, kNotAHost, kRawDataNotHosted, kProvisionEnded.
 Verdict require_hosting(const ReadView& view, const Context& context, const Hosting& hosting);
 
 // The host whose hosting is in force, or nothing.

@@ -56,8 +56,13 @@ constexpr auto kForms = std::to_array<Named>({
 
 // A network may have its own form under the name of these later defaults.
 constexpr auto kLaterForms = std::to_array<Named>({
+    {"application-answer", kSell},
     {"column-promise", kSell},
+    {"data-application", kSpend},
     {"data-inspection", kSell | kPublish | kDecide},
+    {"delivery-consent", kSell},
+    {"hosting-consent", kSell},
+    {"provision", kSell},
 });
 
 // The words of ledger/model/actors.def for somebody who signs in its own affairs.

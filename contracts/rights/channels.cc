@@ -89,6 +89,10 @@ Verdict check_channel_of_grant(const ReadView& view, const Context& context,
     if (record->channel() != wire::CHANNEL_SHARE) {
         return kPass;
     }
+    // Under a provision, the owners' consent names the recipients (doors/giving/provision_guard.cc).
+    if (context.has(Change::kProvision) && terms.right() == wire::USAGE && terms.parent().empty()) {
+        return kPass;
+    }
     const wire::AssetRecord asset = load_asset(view, terms.asset());
     for (const std::string& party : {grantor, terms.holder()}) {
         if (share_of(asset, party) == 0 &&

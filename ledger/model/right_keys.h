@@ -5,6 +5,7 @@
 
 namespace sanquan::keys {
 
+inline Bytes channel_basis(ByteView asset) { return join({"channel-basis", asset}); }
 inline Bytes was_public(ByteView asset) { return join({"was-public", asset}); }
 inline Bytes reserved_uses(ByteView grant) { return join({"reserved-uses", grant}); }
 

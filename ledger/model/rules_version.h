@@ -10,7 +10,7 @@ using RulesVersion = std::uint32_t;
 
 constexpr RulesVersion kFirstRules = 1;
 // This program knows every version up to this one.
-constexpr RulesVersion kNewestRules = 5;
+constexpr RulesVersion kNewestRules = 6;
 
 // The genesis parameter and the parameter record that name the version. Version 1 has neither.
 constexpr std::string_view kRulesParameter = "rules.version";

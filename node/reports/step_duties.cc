@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "contracts/core/records.h"
+#include "contracts/gate/hosting.h"
 #include "contracts/rights/asset_records.h"
 #include "contracts/rights/asset_rules.h"
 #include "contracts/rights/named_officer.h"
@@ -14,6 +15,7 @@
 #include "ledger/model/asset_code.h"
 #include "ledger/model/state_keys.h"
 #include "node/reports/agenda.h"
+#include "node/reports/steps/provision_operations.h"
 #include "node/reports/steps/seller_choice.h"
 
 namespace sanquan::reports {
@@ -96,6 +98,16 @@ class StepDuties {
         });
     }
 
+    [[nodiscard]] bool is_provision_unfinished(const std::string& code) const {
+        const contracts::Context& now = agenda_.source.context;
+        const auto provision = find_provision(agenda_.state, now, code);
+        const auto lacks_licence = [&](const std::string& office) {
+            return steps::free_licences_of(agenda_.state, now, code, office).empty();
+        };
+        return provision && (!service_for(agenda_.state, now, provision->provider, code) ||
+                             std::ranges::any_of(provision->offices, lacks_licence));
+    }
+
     void note_asset(const std::string& code, const wire::AssetRecord& asset) {
         if (contracts::has_ended(asset.status())) {
             return;
@@ -124,7 +136,8 @@ class StepDuties {
         }
         const auto channel =
             contracts::peek<wire::ChannelRecord>(agenda_.state, keys::channel(code));
-        if ((!channel || channel->channel() == wire::CHANNEL_TRADE) &&
+        if ((!channel || channel->channel() == wire::CHANNEL_TRADE ||
+             is_provision_unfinished(code)) &&
             agenda_.fits({keys::asset(code), code, code})) {
             candidates_[code].is_owned = is_owned;
         }

@@ -5,6 +5,7 @@
 #include "contracts/core/explain.h"
 #include "contracts/core/records.h"
 #include "contracts/doors/content/guards.h"
+#include "contracts/policy/provision.h"
 #include "contracts/rights/asset_records.h"
 #include "contracts/rights/asset_rules.h"
 #include "ledger/model/content_keys.h"
@@ -76,6 +77,13 @@ void inherit_duties(Passage& passage, const std::string& code, const wire::Conte
         note_channel(passage, code);
     } else if (channel) {
         store(overlay, keys::channel(code), *channel);
+        // Otherwise the twin would stay open after the owners had withdrawn the data.
+        if (const auto way =
+                passage.context.has(Change::kProvision)
+                    ? approved_way(overlay, or_first(theirs.record.channel_of(), theirs))
+                    : std::nullopt) {
+            note_channel_basis(overlay, code, way);
+        }
         passage.outcome.facts.push_back(fact("channel", wire::Channel_Name(channel->channel())));
     }
 }

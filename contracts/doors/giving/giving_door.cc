@@ -7,6 +7,7 @@
 #include "contracts/core/explain.h"
 #include "contracts/core/records.h"
 #include "contracts/doors/doors.h"
+#include "contracts/doors/giving/provision_guard.h"
 #include "contracts/gate/gate.h"
 #include "contracts/gate/hosting.h"
 #include "contracts/gate/licensee.h"
@@ -145,6 +146,7 @@ Verdict pass_giving_door(Passage& passage) {
     SANQUAN_TRY_PASS(passage.each<tables::Statement>(giving_door::note_statement));
     SANQUAN_TRY_PASS(passage.each<tables::Grant>(giving_door::guard_grant));
     SANQUAN_TRY_PASS(passage.each<tables::Use>(giving_door::guard_use));
+    SANQUAN_TRY_PASS(giving_door::guard_provisions(passage));
     return passage.each<tables::Meter>(giving_door::guard_meter);
 }
 

@@ -1,12 +1,15 @@
 // SetChannel: the owners and an authority decide together whether an asset is traded, exchanged, shared or open.
-// rights/channels.h enforces the decision.
+// rights/channels.h enforces the decision. The owners' statement of a provision can stand for their signatures.
 #include <algorithm>
+#include <optional>
 #include <set>
 #include <string>
 
 #include "contracts/core/checks.h"
 #include "contracts/core/explain.h"
 #include "contracts/core/operations.h"
+#include "contracts/market/market_rules.h"
+#include "contracts/policy/provision.h"
 #include "contracts/rights/asset_records.h"
 #include "contracts/rights/asset_rules.h"
 #include "ledger/codec/state_market.pb.h"
@@ -30,6 +33,42 @@ Verdict require_channel_authority(const ReadView& view, const Context& context,
                                     "the sector's authority or the informatisation authority")});
 }
 
+// The provision that asks for exactly this channel.
+std::optional<Provision> provision_behind(const wire::SetChannel& operation, const Context& context,
+                                          const ReadView& view) {
+    auto provision = find_provision(view, context, operation.asset());
+    if (provision && (channel_for(operation.asset(), *provision).channel() != operation.channel() ||
+                      !std::ranges::is_permutation(provision->offices, operation.bodies()))) {
+        provision.reset();
+    }
+    return provision;
+}
+
+Verdict require_owners_agree(const wire::SetChannel& operation, const Context& context,
+                             const ReadView& view, const wire::AssetRecord& asset) {
+    Verdict cosigned = require_owner_signatures(view, context, asset);
+    const auto provision = provision_behind(operation, context, view);
+    if (cosigned.passed() || !provision) {
+        return cosigned;
+    }
+    return provision->refusal.empty()
+               ? tradable(view, context, operation.asset(), {})
+               : refuse(Code::kProvisionRefused, {fact("statement", provision->statement)});
+}
+
+// Providing data is its exchange, and opening it is also its publication.
+void record_provision(const wire::SetChannel& operation, const Context& context, Overlay& overlay) {
+    const std::string& code = operation.asset();
+    const auto provision = provision_behind(operation, context, overlay);
+    note_channel_basis(overlay, code, provision ? std::optional(provision->way) : std::nullopt);
+    if (provision && peek_asset(overlay, code)->stage() >= wire::PROCESSED) {
+        reach_stage(overlay, code, wire::TRADED);
+        if (provision->way == ProvisionWay::kOpen) {
+            reach_stage(overlay, code, wire::APPLIED);
+        }
+    }
+}
+
 }  // namespace
 
 Verdict SetChannelContract::preflight(const Operation& operation, const Context& /*context*/) {
@@ -50,12 +89,13 @@ Verdict SetChannelContract::check(const Preflighted<Operation>& stage, const Rea
     const auto& [operation, context] = stage;
     SANQUAN_TRY_PASS(certified(view, context, operation.asset()));
     const wire::AssetRecord asset = load_asset(view, operation.asset());
-    SANQUAN_TRY_PASS(require_owner_signatures(view, context, asset));
+    SANQUAN_TRY_PASS(require_owners_agree(operation, context, view, asset));
     SANQUAN_TRY_PASS(require_channel_authority(view, context, operation.asset()));
     if (operation.channel() == wire::CHANNEL_OPEN && asset.access() != wire::PUBLIC) {
-        return refuse(Code::kRestrictedPublication,
-                      {fact("asset.access", wire::AccessLevel_Name(asset.access()))},
-                      {fact("asset.access", "PUBLIC")});
+        const Fact access = fact("asset.access", wire::AccessLevel_Name(asset.access()));
+        return context.has(Change::kProvision) ? refuse(Code::kRestrictedPublication, {access})
+                                               : refuse(Code::kRestrictedPublication, {access},
+                                                        {fact("asset.access", "PUBLIC")});
     }
     for (const std::string& body : operation.bodies()) {
         SANQUAN_TRY_PASS(require_registered(view, body));
@@ -74,6 +114,9 @@ Outcome SetChannelContract::apply(const Checked<Operation>& stage, Overlay& over
         store(overlay, key, record);
     } else if (exists(overlay, key)) {
         overlay.erase(key);
+    }
+    if (stage.context.has(Change::kProvision)) {
+        record_provision(operation, stage.context, overlay);
     }
     return {operation.asset(), {fact("channel", wire::Channel_Name(operation.channel()))}};
 }

@@ -7,6 +7,7 @@
 #include "contracts/gate/hosting.h"
 #include "contracts/parties/delivery_keys.h"
 #include "contracts/parties/key_records.h"
+#include "contracts/policy/provision.h"
 #include "contracts/rights/rights_query.h"
 #include "ledger/base/number.h"
 #include "ledger/codec/json_format.h"
@@ -65,7 +66,8 @@ Result<contracts::AccessQuestion> read_access_question(const Call& call, const V
         question.is_sealed = true;
     }
     if (const auto text = call.parameter("edition")) {
-        question.edition = parse_whole<std::uint32_t>(*text).value_or(0);
+        question.edition = *text == "newest" ? contracts::kNewestEdition
+                                             : parse_whole<std::uint32_t>(*text).value_or(0);
         if (question.edition == 0 || question.is_sample || question.is_for_calls ||
             !question.meter.empty()) {
             return fail(Code::kBadRequest,
@@ -140,6 +142,12 @@ Result<Answer> show_access(const RouteContext& context, const Call& call, const 
     }
     if (access.terms) {
         add_access_terms(*access.terms, body);
+        if (const auto provision = contracts::find_provision(
+                *state.view, contracts::question_context(block), access.terms->asset);
+            provision && access.terms->basis != contracts::AccessBasis::kSample &&
+            !provision->file.empty()) {
+            body["file"] = provision->file;
+        }
         if (access.terms->meter) {
             body["meter"] = meter_json(*state.view, *access.terms->meter, block.time);
         }

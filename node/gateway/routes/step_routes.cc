@@ -86,6 +86,12 @@ Result<steps::Intent> read_intent(const Call& call, const ReadView& state) {
     if (intent.purposes.size() > kIntendedPurposesMax) {
         return fail(Code::kBadRequest, "purpose: name at most 32");
     }
+    if (const auto way = call.parameter("way")) {
+        intent.way = provision_way(*way);
+        if (!intent.way) {
+            return fail(Code::kBadRequest, "way: write open, application or shared");
+        }
+    }
     return intent;
 }
 
@@ -126,7 +132,8 @@ class StepReader {
         const wire::AssetRecord asset = contracts::load_asset(view_, code);
         const auto channel = contracts::peek<wire::ChannelRecord>(view_, keys::channel(code));
         if (contracts::has_ended(asset.status()) ||
-            (channel && channel->channel() != wire::CHANNEL_TRADE) ||
+            (channel && channel->channel() != wire::CHANNEL_TRADE &&
+             !find_provision(view_, contracts::question_context(block_), code)) ||
             (contracts::share_of(asset, reader_) == 0 && !operates(code))) {
             return json::object();
         }
@@ -322,7 +329,7 @@ void add_step_routes(Router& router, const RouteContextPtr& context) {
     const auto offices = std::make_shared<const OfficeIds>(founding_offices(context->ledger));
     router.add({"GET",
                 "/v1/assets/{code}/steps",
-                {"seller", "price", "term_ms", "purpose", "exchange"},
+                {"seller", "price", "term_ms", "purpose", "exchange", "way"},
                 public_list(router, context,
                             [context, offices](const Call& call, const MaybeViewer& viewer) {
                                 return show_steps(*context, *offices, call, viewer);

@@ -35,6 +35,7 @@ constexpr KeyPattern kKeyPatterns[] = {
     {"calendar/ASSET", SecretPart::kNeither},
     {"call-offer/ID", SecretPart::kDigest},
     {"channel/ASSET", SecretPart::kDigest},
+    {"channel-basis/ASSET", SecretPart::kDigest},
     {"clock/ASSET", SecretPart::kDigest},
     {"collected/*/*", SecretPart::kKey},
     {"collection/ASSET", SecretPart::kNeither},

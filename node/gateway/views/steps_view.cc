@@ -4,6 +4,7 @@
 #include <cstdint>
 #include <string_view>
 
+#include "contracts/access/access.h"
 #include "contracts/core/records.h"
 #include "contracts/rights/asset_records.h"
 #include "contracts/rights/editions.h"
@@ -154,10 +155,23 @@ json::object steps_subject_json(const steps::Question& question) {
     for (const wire::OwnershipShare& owner : asset.owners()) {
         owners.emplace_back(owner.organisation());
     }
-    return {{"code", question.asset},
-            {"title", to_json(entry.dataset().title())},
-            {"owners", std::move(owners)},
-            {"asset", to_json(asset)}};
+    json::object shown{{"code", question.asset},
+                       {"title", to_json(entry.dataset().title())},
+                       {"owners", std::move(owners)},
+                       {"asset", to_json(asset)}};
+    if (const auto provision = steps::visible_provision(question)) {
+        shown["provision"] = {
+            {"statement", provision->statement},
+            {"way", word_of(provision->way)},
+            {"file", provision->file},
+            {"terms", provision->terms},
+            {"conditions", json::array(provision->conditions.begin(), provision->conditions.end())},
+            {"offices", json::array(provision->offices.begin(), provision->offices.end())},
+            {"in_force", provision->in_force}};
+        shown["obtainable"] =
+            obtainable_way(question.state, question.block, question.asset).has_value();
+    }
+    return shown;
 }
 
 json::object way_json(const steps::Question& question, const steps::Way& way) {

@@ -15,6 +15,7 @@
 #include "contracts/rights/editions.h"
 #include "ledger/model/asset_code.h"
 #include "ledger/model/state_keys.h"
+#include "node/reports/steps/provision_steps.h"
 #include "node/reports/steps/series_facts.h"
 
 namespace sanquan::steps {
@@ -281,6 +282,9 @@ std::vector<Step> office_steps(const Question& question) {
     Rehearsal rehearsal(question);
     take_certification(rehearsal);
     take_reviews(rehearsal, {});
+    if (const auto provision = visible_provision(question)) {
+        take_channel(rehearsal, *provision);
+    }
     std::vector<Step> steps = readers_own(rehearsal);
     std::ranges::move(own_edition_steps(question), std::back_inserter(steps));
     return steps;

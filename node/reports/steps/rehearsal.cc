@@ -1,6 +1,8 @@
 #include "node/reports/steps/rehearsal.h"
 
 #include <algorithm>
+#include <array>
+#include <string_view>
 #include <utility>
 
 #include "contracts/core/records.h"
@@ -21,14 +23,19 @@ using contracts::Verdict;
 // BOUND: each unmet requirement costs one more run of the operation.
 constexpr int kUnmetRequirementsMax = 16;
 
+constexpr auto kStepRoles = std::to_array<std::string_view>({
+#define SANQUAN_STEP(Name, word, role, ...) role,
+#include "node/reports/steps/steps.def"
+#undef SANQUAN_STEP
+});
+
 std::string fact_value(const std::vector<contracts::Fact>& facts, std::string_view name) {
     const auto found = std::ranges::find(facts, name, &contracts::Fact::name);
     return found == facts.end() ? std::string() : found->value;
 }
 
 std::set<std::string> signers_of(const Step& step) {
-    const bool is_of_owners =
-        step.kind == Kind::kGrant || step.kind == Kind::kContent || step.kind == Kind::kOfficer;
+    const bool is_of_owners = kStepRoles.at(static_cast<std::size_t>(step.kind)) == "owner";
     return is_of_owners ? std::set(step.by.begin(), step.by.end()) : std::set{step.by.front()};
 }
 

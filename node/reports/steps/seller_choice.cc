@@ -6,9 +6,12 @@
 #include "contracts/core/checks.h"
 #include "contracts/core/explain.h"
 #include "contracts/core/records.h"
+#include "contracts/core/rules.h"
 #include "contracts/rights/asset_records.h"
 #include "contracts/rights/asset_rules.h"
 #include "contracts/rights/grant_chain.h"
+#include "contracts/rights/pledges.h"
+#include "contracts/rights/revenue_terms.h"
 #include "contracts/tenders/franchises.h"
 #include "ledger/model/asset_code.h"
 #include "ledger/model/state_keys.h"
@@ -120,6 +123,19 @@ std::string find_selling_grant(const Rehearsal& rehearsal, const std::string& se
         }
     }
     return {};
+}
+
+std::uint64_t longest_grant_end(const ReadView& state, const contracts::Context& context,
+                                const std::string& asset) {
+    std::uint64_t end_ms =
+        context.time.value + parameter(state, context, contracts::Parameter::kGrantTermMsMax);
+    for (const auto& stake : contracts::stakes_in(state, asset, {})) {
+        if (stake.is_source) {
+            end_ms = std::min(end_ms,
+                              contracts::chain_end_ms(contracts::source_chain(state, stake.grant)));
+        }
+    }
+    return end_ms;
 }
 
 void choose_seller(const Rehearsal& rehearsal, Way& way) {

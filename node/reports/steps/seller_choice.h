@@ -20,4 +20,8 @@ std::string find_selling_grant(const Rehearsal& rehearsal, const std::string& se
 bool operates(const ReadView& state, const contracts::Context& context, const std::string& asset,
               const std::string& organisation);
 
+// The latest end of a grant that the owners give now, whatever the franchise.
+std::uint64_t longest_grant_end(const ReadView& state, const contracts::Context& context,
+                                const std::string& asset);
+
 }  // namespace sanquan::steps

@@ -1,4 +1,4 @@
-// The whole way to a sale, with the steps of the owners and the seller.
+// The whole way to a sale or a provision, with the steps of the owners and the seller.
 #include <algorithm>
 #include <utility>
 
@@ -21,6 +21,7 @@
 #include "ledger/model/delivery_keys.h"
 #include "node/reports/steps/office_steps.h"
 #include "node/reports/steps/orderable.h"
+#include "node/reports/steps/provision_steps.h"
 #include "node/reports/steps/seller_choice.h"
 
 namespace sanquan::steps {
@@ -63,7 +64,28 @@ class SellerSteps {
         return std::move(way_);
     }
 
+    Way walk_to(const contracts::Provision& provision) && {
+        way_.seller = provision.provider;
+        is_provided_ = true;
+        take_certification(rehearsal_);
+        if (!contracts::has_ended(asset_.status())) {
+            take_amendments();
+            take_stages();
+            take_sharing(rehearsal_, provision, owners_);
+            take_reviews(rehearsal_, {});
+            take_first_edition(rehearsal_);
+            take_channel(rehearsal_, provision);
+            take_delivery(rehearsal_, provision);
+        }
+        way_.steps = std::move(rehearsal_.steps);
+        return std::move(way_);
+    }
+
   private:
+    [[nodiscard]] std::vector<std::string> stage_signers() const {
+        return is_provided_ ? owners_ : std::vector{way_.seller};
+    }
+
     [[nodiscard]] bool is_outsider() const { return question_.insight == Insight::kPublic; }
 
     [[nodiscard]] std::uint64_t term_ms() const {
@@ -124,16 +146,9 @@ class SellerSteps {
 
     [[nodiscard]] std::uint64_t latest_grant_end() const {
         const contracts::Context now = rehearsal_.now();
-        std::uint64_t end_ms =
-            now.time.value + parameter(question_.state, now, contracts::Parameter::kGrantTermMsMax);
+        std::uint64_t end_ms = longest_grant_end(question_.state, now, code_);
         if (const auto franchise = exclusive_franchise(question_.state, now, sector_of(code_))) {
             end_ms = std::min(end_ms, franchise->record.valid_until_ms());
-        }
-        for (const auto& stake : contracts::stakes_in(question_.state, code_, {})) {
-            if (stake.is_source) {
-                end_ms = std::min(end_ms, contracts::chain_end_ms(contracts::source_chain(
-                                              question_.state, stake.grant)));
-            }
         }
         return end_ms;
     }
@@ -214,7 +229,7 @@ class SellerSteps {
             rehearsal_.done(kind);
             return;
         }
-        Step step{.kind = kind, .by = {way_.seller}, .needs = {"reason"}};
+        Step step{.kind = kind, .by = stage_signers(), .needs = {"reason"}};
         step.operation.mutable_declare_stage_not_needed()->set_asset(code_);
         step.operation.mutable_declare_stage_not_needed()->set_stage(stage);
         wire::Operation move = step.operation;
@@ -223,19 +238,20 @@ class SellerSteps {
     }
 
     void take_stages() {
+        const Kind license = is_provided_ ? Kind::kOwnLicense : Kind::kLicense;
         if (asset_.stage() >= wire::LICENSED) {
-            rehearsal_.done(Kind::kLicense);
+            rehearsal_.done(license);
         } else {
-            Step step{.kind = Kind::kLicense, .by = {way_.seller}};
+            Step step{.kind = license, .by = stage_signers()};
             step.operation.mutable_license_asset()->set_asset(code_);
             wire::Operation move = step.operation;
             step.operation.mutable_license_asset()->set_grant(way_.grant);
             move.mutable_license_asset()->set_grant(grant_);
             rehearsal_.play(std::move(step), move);
         }
-        skip_stage(Kind::kAggregate, wire::AGGREGATED);
+        skip_stage(is_provided_ ? Kind::kOwnAggregate : Kind::kAggregate, wire::AGGREGATED);
         if (asset_.source_class() != wire::PERSONAL_DATA) {
-            skip_stage(Kind::kProcess, wire::PROCESSED);
+            skip_stage(is_provided_ ? Kind::kOwnProcess : Kind::kProcess, wire::PROCESSED);
         } else if (asset_.desensitised()) {
             rehearsal_.done(Kind::kDesensitise);
         } else {
@@ -361,6 +377,20 @@ class SellerSteps {
         });
     }
 
+    // Opening is suggested only for data that anybody may see.
+    [[nodiscard]] std::vector<contracts::Fact> ways_for_raw_data() const {
+        std::vector<contracts::Fact> ways;
+        if (asset_.access() == wire::PUBLIC && asset_.level() == wire::GENERAL) {
+            ways.push_back(contracts::fact(
+                "command",
+                rehearsal_.now().has(contracts::Change::kProvision)
+                    ? "sanquan provide FILE --asset " + code_ + " --open"
+                    : "sanquan asset channel --asset " + code_ + " --channel CHANNEL_OPEN"));
+        }
+        ways.push_back(contracts::fact("operation", "process_asset"));
+        return ways;
+    }
+
     void take_service() {
         if (question_.block.rules < kFirstServiceRules) {
             return;
@@ -370,11 +400,8 @@ class SellerSteps {
         if (!is_outsider() &&
             contracts::decide_listed_file(question_.state, question_.block, offered) ==
                 Code::kAccessRawPublicData) {
-            const auto ways_out = contracts::refuse(
-                Code::kAccessRawPublicData, {},
-                {contracts::fact("command", "sanquan asset channel --asset " + code_ +
-                                                " --channel CHANNEL_OPEN"),
-                 contracts::fact("operation", "process_asset")});
+            const auto ways_out =
+                contracts::refuse(Code::kAccessRawPublicData, {}, ways_for_raw_data());
             rehearsal_.steps.push_back({.kind = Kind::kServe,
                                         .state = State::kBlocked,
                                         .by = {way_.seller},
@@ -394,11 +421,26 @@ class SellerSteps {
     wire::AssetRecord asset_;  // before any step
     std::vector<std::string> owners_;
     std::string grant_;  // the real one, or the one that the rehearsal made
+    bool is_provided_ = false;
     Way way_;
 };
 
 }  // namespace
 
-Way find_way(const Question& question) { return SellerSteps(question).walk(); }
+Way find_way(const Question& question) {
+    Overlay intended(question.state);
+    if (auto obstacle = state_intent(question, intended)) {
+        Way way;
+        way.steps.push_back(std::move(*obstacle));
+        return way;
+    }
+    const Question stated{intended,         question.block,  question.asset,
+                          question.offices, question.reader, question.insight};
+    const auto provision = visible_provision(stated);
+    // Whoever names a price asks about a sale.
+    return provision && question.intent.price.currency().empty()
+               ? SellerSteps(stated).walk_to(*provision)
+               : SellerSteps(question).walk();
+}
 
 }  // namespace sanquan::steps

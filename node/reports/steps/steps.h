@@ -1,4 +1,4 @@
-// What stands between an asset and its first sale. Called by the gateway; pure.
+// What stands between an asset and its first sale, or its provision without a price. Called by the gateway; pure.
 #pragma once
 
 #include <cstdint>
@@ -9,6 +9,7 @@
 
 #include "contracts/core/block_context.h"
 #include "contracts/core/verdict.h"
+#include "contracts/policy/provision.h"
 #include "contracts/rights/dues.h"
 #include "ledger/codec/state_market.pb.h"
 #include "ledger/codec/transaction.pb.h"
@@ -51,6 +52,7 @@ struct Intent {
     std::uint64_t term_ms = 0;
     std::vector<std::string> purposes = {};
     std::string exchange = {};
+    std::optional<ProvisionWay> way = {};  // instead of a listing, until the owners have stated one
 };
 
 // SECURITY: how much of the asset's affairs the reader may learn.
@@ -82,6 +84,9 @@ struct Way {
     contracts::Dues dues;  // what a split must give to the other owners
     std::vector<std::string> exchanges;
 };
+
+// The owners' statement, if the reader may know it.
+std::optional<contracts::Provision> visible_provision(const Question& question);
 
 // Every step in order, including those that are done.
 Way find_way(const Question& question);

@@ -25,7 +25,9 @@ Access ask_access(const World& world, const std::vector<std::string>& arguments)
     question.hosted_for = named["hosted_for"];
     question.meter = named["meter"];
     if (named.contains("edition")) {
-        question.edition = static_cast<std::uint32_t>(std::stoul(named["edition"]));
+        question.edition = named["edition"] == "newest"
+                               ? kNewestEdition
+                               : static_cast<std::uint32_t>(std::stoul(named["edition"]));
     }
     if (named.contains("key")) {
         question.key = sanquan::testing::key_of(named["key"]).id().bytes();

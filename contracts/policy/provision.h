@@ -1,0 +1,74 @@
+// Provision: owners give data away openly, on application or to named offices. From rules version 6 on. Pure.
+//
+//  1. The owners state the way, and an authority approves it by setting the channel. Data on application is in the share
+//     channel without bodies.
+//  2. The channel's basis records which way was approved. Such a channel delivers only while the owners state that way.
+//  3. A recipient needs the owners' consent besides their free licence. A body counts as having it if the owners signed
+//     the channel themselves, under version 6 or later.
+//  4. A statement counts only while its signer is an owner.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "contracts/core/contract.h"
+#include "ledger/codec/state_policy.pb.h"
+#include "ledger/codec/transaction.pb.h"
+#include "ledger/model/provision.h"
+
+namespace sanquan::contracts {
+
+struct Provision {
+    std::string statement = {};
+    std::string provider = {};
+    ProvisionWay way = ProvisionWay::kOpen;
+    std::string file = {};
+    std::string terms = {};
+    std::vector<std::string> conditions = {};
+    std::vector<std::string> offices = {};  // strictly ascending
+    std::uint64_t made_ms = 0;
+    bool in_force = false;
+    bool awaits_authority = false;  // for the way, or for a further office
+    std::string refusal = {};       // the authority's reason, if it has declined
+};
+
+// The owners' standing statement.
+std::optional<Provision> find_provision(const ReadView& view, const Context& context,
+                                        std::string_view code);
+
+// `form` is kHostingConsentForm or kDeliveryConsentForm.
+std::optional<wire::StatementRecord> find_consent(const ReadView& view, const Context& context,
+                                                  std::string_view form, std::string_view code,
+                                                  std::string_view party);
+
+// The operation by which an authority approves.
+wire::SetChannel channel_for(const std::string& code, const Provision& provision);
+
+// The way for which the channel was set, even if the owners have withdrawn since.
+std::optional<ProvisionWay> approved_way(const ReadView& view, std::string_view code);
+// Without a way, the channel rests on the owners' own signatures.
+void note_channel_basis(Overlay& overlay, std::string_view code, std::optional<ProvisionWay> way);
+
+// Whether anybody may have the data, by a provision or by a channel that the owners signed. Stops are not considered.
+bool is_open_data(const ReadView& view, const Context& context, std::string_view code);
+// Whether visitors may see the entry and its conditions.
+bool is_offered_on_application(const ReadView& view, const Context& context, std::string_view code);
+
+// As holds_right for the sender. But a franchise reserves only business, so owners still prepare what they give away.
+Verdict may_prepare(const ReadView& view, const Context& context, std::string_view code,
+                    wire::Action action);
+
+// kNotOnApplication.
+Verdict may_apply(const ReadView& view, const Context& context, std::string_view code,
+                  std::string_view applicant);
+// Whether the owners and the authority let this party have the file: kAccessRawPublicData, kProvisionPending, kProvisionEnded.
+Verdict may_receive(const ReadView& view, const Context& context, std::string_view code,
+                    std::string_view party);
+
+// Whether the owners gave this licence themselves, and for nothing.
+bool is_owners_gift(const ReadView& view, std::string_view grant);
+
+}  // namespace sanquan::contracts

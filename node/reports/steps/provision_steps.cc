@@ -1,0 +1,136 @@
+#include "node/reports/steps/provision_steps.h"
+
+#include <algorithm>
+#include <set>
+#include <utility>
+#include <variant>
+
+#include "contracts/access/access.h"
+#include "contracts/core/checks.h"
+#include "contracts/core/explain.h"
+#include "contracts/gate/hosting.h"
+#include "contracts/registry.h"
+#include "contracts/rights/asset_records.h"
+#include "contracts/rights/asset_rules.h"
+#include "contracts/rights/rights_query.h"
+#include "ledger/model/asset_code.h"
+#include "ledger/model/state_keys.h"
+#include "node/reports/steps/provision_operations.h"
+
+namespace sanquan::steps {
+
+std::optional<contracts::Provision> visible_provision(const Question& question) {
+    auto provision =
+        find_provision(question.state, contracts::question_context(question.block), question.asset);
+    if (provision && question.insight != Insight::kWhole &&
+        (provision->way == ProvisionWay::kShared
+             ? !std::ranges::binary_search(provision->offices, question.reader)
+             : !provision->in_force)) {
+        provision.reset();
+    }
+    return provision;
+}
+
+std::optional<Step> state_intent(const Question& question, Overlay& scratch) {
+    if (!question.intent.way || question.insight != Insight::kWhole ||
+        visible_provision(question)) {
+        return std::nullopt;
+    }
+    wire::Operation move;
+    wire::MakeStatement& statement = *move.mutable_make_statement();
+    statement.set_form(kProvisionForm);
+    statement.set_subject(keys::asset(question.asset));
+    wire::Fact& way = *statement.add_values();
+    way.set_name("way");
+    way.set_value(std::string(word_of(*question.intent.way)));
+    const auto asset = contracts::peek_asset(question.state, question.asset);
+    std::set<std::string> owners;
+    for (const wire::OwnershipShare& owner : asset->owners()) {
+        owners.insert(owner.organisation());
+    }
+    const std::string& sender =
+        owners.contains(question.reader) ? question.reader : *owners.begin();
+    const contracts::BlockContext& block = question.block;
+    const contracts::Context context{block.chain, block.height, block.time, {},
+                                     0,           sender,       owners,     block.rules};
+    scratch.begin();
+    const contracts::Execution execution = contracts::execute(move, context, scratch);
+    if (const auto* refusal = std::get_if<contracts::Refusal>(&execution.result)) {
+        scratch.rollback();
+        return Step{.state = State::kBlocked, .refusal = *refusal};
+    }
+    scratch.commit();
+    return std::nullopt;
+}
+
+void take_sharing(Rehearsal& rehearsal, const contracts::Provision& provision,
+                  const std::vector<std::string>& owners) {
+    const Question& question = rehearsal.question;
+    if (question.insight != Insight::kWhole) {
+        return;
+    }
+    const contracts::Context now = rehearsal.now();
+    const auto take = [&](Kind kind, bool is_done, const wire::Operation& move) {
+        if (is_done) {
+            rehearsal.done(kind);
+        } else {
+            rehearsal.play({.kind = kind, .by = owners, .operation = move}, move);
+        }
+    };
+    for (const std::string& office : provision.offices) {
+        take(Kind::kConsent,
+             find_consent(question.state, now, kDeliveryConsentForm, question.asset, office)
+                 .has_value(),
+             consent_operation(question.asset, office));
+        take(Kind::kShare, !free_licences_of(question.state, now, question.asset, office).empty(),
+             free_licence(question.state, now, question.asset, office));
+    }
+}
+
+void take_channel(Rehearsal& rehearsal, const contracts::Provision& provision) {
+    const Question& question = rehearsal.question;
+    if (!provision.refusal.empty()) {
+        const auto refused = contracts::refuse(Code::kProvisionRefused,
+                                               {contracts::fact("reason", provision.refusal)});
+        rehearsal.halt(
+            {.kind = Kind::kChannel, .state = State::kBlocked, .refusal = refused.refusal()});
+        return;
+    }
+    if (!provision.awaits_authority) {
+        rehearsal.done(Kind::kChannel);
+        return;
+    }
+    const auto is_authority = [&](const contracts::Context& office) {
+        return holds_role(question.state, office, office.sender, wire::SECTOR_AUTHORITY,
+                          sector_of(question.asset));
+    };
+    wire::Operation move;
+    *move.mutable_set_channel() = channel_for(question.asset, provision);
+    rehearsal.play(
+        {.kind = Kind::kChannel, .by = rehearsal.offices(is_authority), .operation = move}, move);
+    // The ledger would let an authority that owns the data set the channel before the stages.
+    if (State& state = rehearsal.steps.back().state;
+        state == State::kReady &&
+        tradable(question.state, rehearsal.now(), question.asset, {}).refused()) {
+        state = State::kLater;
+    }
+}
+
+void take_delivery(Rehearsal& rehearsal, const contracts::Provision& provision) {
+    const Question& question = rehearsal.question;
+    if (std::ranges::all_of(rehearsal.steps,
+                            [](const Step& step) { return step.state == State::kDone; })) {
+        const Code code = decide_provided_file(question.state, question.block, question.asset);
+        if (code != Code::kOk && code != Code::kNotDeliverable) {
+            rehearsal.halt(
+                {.state = State::kBlocked, .refusal = contracts::refuse(code).refusal()});
+        }
+    }
+    if (service_for(question.state, rehearsal.now(), provision.provider, question.asset)) {
+        rehearsal.done(Kind::kOwnServe);
+    } else {
+        rehearsal.steps.push_back({Kind::kOwnServe, State::kReady, {provision.provider}});
+    }
+}
+
+}  // namespace sanquan::steps

@@ -1,0 +1,25 @@
+// The steps that only a provision has.
+#pragma once
+
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "node/reports/steps/rehearsal.h"
+
+namespace sanquan::steps {
+
+// Makes the statement that the reader has in mind, unless the owners have made one. A refusal is the only step.
+std::optional<Step> state_intent(const Question& question, Overlay& scratch);
+
+// A consent and a licence for each named office.
+void take_sharing(Rehearsal& rehearsal, const contracts::Provision& provision,
+                  const std::vector<std::string>& owners);
+
+// The authority's approval.
+void take_channel(Rehearsal& rehearsal, const contracts::Provision& provision);
+
+// Whatever still keeps the file back, and the service that delivers it.
+void take_delivery(Rehearsal& rehearsal, const contracts::Provision& provision);
+
+}  // namespace sanquan::steps
