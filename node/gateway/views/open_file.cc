@@ -11,6 +11,7 @@
 #include "contracts/access/questions.h"
 #include "contracts/core/records.h"
 #include "contracts/gate/hosting.h"
+#include "contracts/policy/provision.h"
 #include "contracts/rights/asset_records.h"
 #include "contracts/rights/editions.h"
 #include "contracts/rights/rights_query.h"
@@ -75,7 +76,7 @@ OpenFileFacts find_open_file(const ReadView& view, const contracts::BlockContext
                              const std::string& code, std::uint32_t edition) {
     const contracts::Context now = contracts::question_context(block);
     OpenFileFacts file;
-    if (!contracts::questions::is_in_open_channel(view, code)) {
+    if (!contracts::is_open_data(view, now, code)) {
         return file;
     }
     file.newest = newest_open_edition(view, code);
