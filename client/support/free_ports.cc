@@ -2,9 +2,11 @@
 
 #include <fmt/core.h>
 #include <netdb.h>
+#include <netinet/in.h>
 #include <sys/socket.h>
 #include <unistd.h>
 
+#include <bit>
 #include <cerrno>
 #include <list>
 #include <system_error>
@@ -50,6 +52,13 @@ class BoundPort {
     // An `errno`, or 0.
     [[nodiscard]] int error() const { return error_; }
 
+    // For an IPv4 address.
+    [[nodiscard]] std::uint16_t number() const {
+        sockaddr bound{};
+        socklen_t size = sizeof bound;
+        return ::getsockname(socket_, &bound, &size) == 0 ? ntohs(std::bit_cast<sockaddr_in>(bound).sin_port) : std::uint16_t{0};
+    }
+
   private:
     int socket_ = -1;
     int error_ = EADDRNOTAVAIL;
@@ -85,6 +94,10 @@ Result<std::vector<std::uint16_t>> free_ports(const std::string& host, std::size
         }
     }
     return ports;
+}
+
+std::uint16_t ephemeral_port() {
+    return BoundPort("127.0.0.1", 0, /*reuse=*/false).number();
 }
 
 bool is_port_taken(const std::string& host, std::uint16_t port) {

@@ -19,4 +19,7 @@ bool is_port_taken(const std::string& host, std::uint16_t port);
 // kBadRequest if another program listens on the port.
 Status check_port_free(const std::string& host, std::uint16_t port);
 
+// A port of 127.0.0.1 that the system chooses, for a program that starts at once; 0 if none is free.
+std::uint16_t ephemeral_port();
+
 }  // namespace sanquan::inline support

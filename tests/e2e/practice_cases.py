@@ -74,6 +74,10 @@ sanquan practice --offices manual
 ended $pids
 says 'CNY 10,000.00' sanquan statement --as lake-ferry
 lacks '20,000' said
+says GOVERNMENT_BODY sanquan org show tourism-bureau --json --as regulator
+says 'bureaus  *transport-bureau$' sanquan practice --company tourism-bureau
+says ENTERPRISE sanquan org show tourism-bureau --json --as regulator
+says 'CNY 10,000.00' sanquan statement --as tourism-bureau
 refuses 'cannot change' sanquan practice --validators 4
 refuses 'short name' sanquan practice --company ../x
 """

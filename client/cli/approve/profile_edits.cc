@@ -31,7 +31,8 @@ std::string alias_entry(const std::string& alias, const std::string& id) {
            "\nid = " + client::toml_quoted(id) + '\n';
 }
 
-// The rest of the file stays as its owner wrote it.
+}  // namespace
+
 Status write_alias(const fs::path& file, const std::string& alias, const std::string& id,
                    const std::string& replaced) {
     SANQUAN_TRY_ASSIGN(std::string text, read_whole_file(file, kEditedProfileBytesMax));
@@ -53,8 +54,6 @@ Status write_alias(const fs::path& file, const std::string& alias, const std::st
     stream << entry << std::flush;
     return stream ? Status() : fail(Code::kIo, "cannot write " + file.string());
 }
-
-}  // namespace
 
 Status adopt_network(const Context& context, const fs::path& source) {
     SANQUAN_TRY_ASSIGN(client::Profile profile, client::load_profile(source));

@@ -70,7 +70,7 @@ Result<Practice> found_practice(const PracticeFlags& flags) {
     options.plan = std::move(plan);
     SANQUAN_TRY(create_network(
         options, [&](const std::string& node) { return initialise_node(flags.directory, node); }));
-    return Practice{flags.directory, flags.founding()};
+    return Practice{.directory = flags.directory, .founding = flags.founding(), .bureaus = {kPracticeProvider, kPracticeRecipient}};
 }
 
 Result<Practice> reopen_practice(const Context& context, Subcommand& command,
@@ -129,12 +129,17 @@ std::string profile_advice(const Context& context, const fs::path& directory) {
                      shell_word(fs::absolute(directory, ignored).string()));
 }
 
-void show_practice(const Context& context, const PracticeFlags& flags, const Practice& practice,
-                   bool is_new) {
+std::string practice_names(const Context& context, const std::set<std::string>& aliases) {
     std::string names;
-    for (const std::string& alias : practice.companies) {
+    for (const std::string& alias : aliases) {
         names.append(names.empty() ? "" : context.say(", ", "、")).append(alias);
     }
+    return names;
+}
+
+void show_practice(const Context& context, const PracticeFlags& flags, const Practice& practice,
+                   bool is_new) {
+    const std::string names = practice_names(context, practice.companies);
     const bool is_funded = is_new && !flags.no_money;
     std::string lines =
         paint(
@@ -146,6 +151,9 @@ void show_practice(const Context& context, const PracticeFlags& flags, const Pra
     lines += is_funded ? context.say("  companies  {0}, with CNY {1} each\n",
                                      "  企业  {0}，各有 {1} 元\n", names, kPracticeDeposit)
                        : context.say("  companies  {0}\n", "  企业  {0}\n", names);
+    if (!practice.bureaus.empty()) {
+        lines += context.say("  bureaus    {0}\n", "  机关  {0}\n", practice_names(context, practice.bureaus));
+    }
     lines +=
         practice_services_text(context, flags.directory) + profile_advice(context, flags.directory);
     const bool approves = !practice.manual.contains("offices");
@@ -167,6 +175,7 @@ void show_practice(const Context& context, const PracticeFlags& flags, const Pra
          {{"directory", flags.directory.string()},
           {"created", is_new},
           {"companies", boost::json::array(practice.companies.begin(), practice.companies.end())},
+          {"bureaus", boost::json::array(practice.bureaus.begin(), practice.bureaus.end())},
           {"offices", approves ? "auto" : "manual"},
           {"delivery", delivers ? "auto" : "manual"},
           {"console_url", practice_console_url(flags.directory)}},
@@ -230,8 +239,8 @@ void add_practice_options(Subcommand& command, const Context& context, PracticeF
         {"--offices", &flags.modes["offices"],
          "manual: you decide for the offices, with `sanquan approve`",
          "manual：用 `sanquan approve` 手动审批", mode},
-        {"--delivery", &flags.modes["delivery"], "manual: you run `sanquan serve` for lake-weather",
-         "manual：自行为 lake-weather 运行 `sanquan serve`", mode},
+        {"--delivery", &flags.modes["delivery"], "manual: you run `sanquan serve` for lake-weather and tourism-bureau",
+         "manual：自行为 lake-weather 和 tourism-bureau 运行 `sanquan serve`", mode},
         {"--console", &flags.modes["console"], "manual: you run `sanquan console`",
          "manual：自行运行 `sanquan console`", mode},
         {"--company", &flags.companies, "A further company, such as hill-tea; may be repeated",
@@ -256,8 +265,8 @@ void add_practice_options(Subcommand& command, const Context& context, PracticeF
 void add_practice_command(Subcommand& app, Context& context) {
     const auto flags = std::make_shared<PracticeFlags>();
     auto* command = app.add_command(
-        "practice", "Start a practice market on this machine, with two companies",
-        "在本机启动练习市场，内含两家企业",
+        "practice", "Start a practice market with two companies and two bureaus",
+        "在本机启动练习市场，内含两家企业和两个政府部门",
         "sanquan practice\n  sanquan practice --offices manual\n  sanquan practice stop");
     command->add_note(
         "The offices, the seller's delivery and the console run in the background.\nRun the "

@@ -1,4 +1,4 @@
-// Lets companies join a practice network, by the very commands that applicants, offices and the bank would type. Main thread.
+// Lets companies and bureaus join a practice network, by the very commands that applicants, offices and the bank would type. Main thread.
 #pragma once
 
 #include <set>

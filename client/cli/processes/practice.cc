@@ -27,14 +27,16 @@ constexpr auto kServicePatience = std::chrono::seconds(60);
 
 struct PracticeServiceKind {
     const char* name;
+    const char* option;  // makes it manual
     const char* command;
     const char* ready;  // stands in its log once it works
 };
 
 constexpr auto kPracticeServices = std::to_array<PracticeServiceKind>({
-    {"offices", "practice", "--offices manual"},
-    {"delivery", "serve", R"("event":"serving")"},
-    {"console", "console", R"("url":)"},
+    {"offices", "offices", "practice", "--offices manual"},
+    {"delivery", "delivery", "serve", R"("event":"serving")"},
+    {"bureau", "delivery", "serve", R"("event":"serving")"},
+    {"console", "console", "console", R"("url":)"},
 });
 
 fs::path practice_settings_file(const fs::path& directory) {
@@ -67,6 +69,10 @@ std::vector<std::string> practice_service_words(const Language& language, const 
         if (base != 0) {
             words.push_back(fmt::format("--address=127.0.0.1:{}", base + 1));
         }
+    } else if (name == "bureau") {
+        // Scripts count on the ports after --base-port, and visitors come through the console.
+        words.insert(words.end(), {"--json", "--as", kPracticeProvider,
+                                   fmt::format("--address=127.0.0.1:{}", ephemeral_port())});
     } else {
         const bool is_usual = base == 0 && !is_port_taken("127.0.0.1", kUsualConsolePort);
         words.insert(words.end(),
@@ -76,12 +82,12 @@ std::vector<std::string> practice_service_words(const Language& language, const 
 }
 
 Status await_practice_service(const Language& language, const Background& service,
-                              const char* ready, std::size_t log_size) {
+                              const PracticeServiceKind& kind, std::size_t log_size) {
     for (const Poll poll(kServicePatience, std::chrono::milliseconds(20));;) {
         std::ifstream log(service.log);
         log.seekg(static_cast<std::streamoff>(log_size));
         for (std::string line; std::getline(log, line);) {
-            if (line.find(ready) != std::string::npos) {
+            if (line.find(kind.ready) != std::string::npos) {
                 return {};
             }
         }
@@ -90,7 +96,7 @@ Status await_practice_service(const Language& language, const Background& servic
                                                 "manual` goes on without it. The end of {1}:\n{2}",
                                                 "有一项服务未能启动；可用 `sanquan practice --{0} "
                                                 "manual` 跳过。{1} 的末尾：\n{2}",
-                                                service.name, service.log.string(),
+                                                kind.option, service.log.string(),
                                                 service.log_tail(log_size)));
         }
     }
@@ -128,10 +134,12 @@ Result<Practice> load_practice(const Language& language, const fs::path& directo
     }
     const auto manual = member_texts(settings, "manual");
     const auto companies = member_texts(settings, "companies");
+    const auto bureaus = member_texts(settings, "bureaus");
     return Practice{directory,
                     member_object(settings, "founding"),
                     {manual.begin(), manual.end()},
-                    {companies.begin(), companies.end()}};
+                    {companies.begin(), companies.end()},
+{bureaus.begin(), bureaus.end()}};
 }
 
 Status save_practice(const Practice& practice) {
@@ -141,6 +149,7 @@ Status save_practice(const Practice& practice) {
     const boost::json::object settings{
         {"founding", practice.founding},
         {"manual", boost::json::array(practice.manual.begin(), practice.manual.end())},
+        {"bureaus", boost::json::array(practice.bureaus.begin(), practice.bureaus.end())},
         {"companies", boost::json::array(practice.companies.begin(), practice.companies.end())}};
     return replace_file(file, boost::json::serialize(settings) + '\n');
 }
@@ -158,7 +167,8 @@ Status start_practice_services(const Language& language, const Practice& practic
     std::map<const PracticeServiceKind*, std::size_t> log_sizes_before;
     for (const PracticeServiceKind& kind : kPracticeServices) {
         const Background service = practice_service(practice.directory, kind.name);
-        if (practice.manual.contains(service.name)) {
+        if (practice.manual.contains(kind.option) ||
+(service.name == "bureau" && !practice.bureaus.contains(kPracticeProvider))) {
             SANQUAN_TRY(stop_all({service}, kServicePatience));
         } else if (!service.pid() && (service.name != "console" || !installed_console().empty())) {
             log_sizes_before[&kind] = service.log_size();
@@ -167,7 +177,7 @@ Status start_practice_services(const Language& language, const Practice& practic
     }
     for (const auto& [kind, log_size] : log_sizes_before) {
         SANQUAN_TRY(await_practice_service(
-            language, practice_service(practice.directory, kind->name), kind->ready, log_size));
+            language, practice_service(practice.directory, kind->name), *kind, log_size));
     }
     return {};
 }
@@ -201,9 +211,11 @@ std::string practice_services_text(const Language& language, const fs::path& dir
                                      "  审批  各部门自动批准，记录见 {0}\n", offices.log.string())
                       : language.say("  offices    wait for you: sanquan approve --as OFFICE\n",
                                      "  审批  须手动办理：sanquan approve --as 部门\n");
+    const std::string senders = practice_service(directory, "bureau").pid()
+        ? language.say("{0} and {1}", "{0} 和 {1}", kPracticeSeller, kPracticeProvider) : kPracticeSeller;
     lines += practice_service(directory, "delivery").pid()
                  ? language.say("  delivery   runs for {0}\n", "  交付  {0} 的交付服务已启动\n",
-                                kPracticeSeller)
+senders)
                  : language.say("  delivery   is yours to start: sanquan serve --as {0}\n",
                                 "  交付  须自行启动：sanquan serve --as {0}\n", kPracticeSeller);
     if (const std::string url = practice_console_url(directory); !url.empty()) {

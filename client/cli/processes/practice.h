@@ -1,6 +1,6 @@
 // What makes a network's folder a practice network: its settings, and the programs that run beside its nodes.
 //
-//   DIR/practice/settings.json  DIR/practice/{offices,delivery,console}.{pid,log}
+//   DIR/practice/settings.json  DIR/practice/{offices,delivery,bureau,console}.{pid,log}
 #pragma once
 
 #include <boost/json/object.hpp>
@@ -16,6 +16,8 @@ namespace sanquan::cli {
 
 inline constexpr const char* kPracticeSeller = "lake-weather";
 inline constexpr const char* kPracticeBuyer = "lake-ferry";
+inline constexpr const char* kPracticeProvider = "tourism-bureau";
+inline constexpr const char* kPracticeRecipient = "transport-bureau";
 // The console and the delivery take the first ports, and the nodes those after them.
 inline constexpr std::uint16_t kPracticeServicePorts = 2;
 
@@ -24,6 +26,7 @@ struct Practice {
     boost::json::object founding = {};     // by option, the values that cannot change
     std::set<std::string> manual = {};     // the services that the user runs
     std::set<std::string> companies = {};  // that have joined, with their deposit
+    std::set<std::string> bureaus = {};    // they join with the first companies
 };
 
 // Whether the folder has the settings. Only load_practice proves what kind of ledger it holds.
@@ -33,7 +36,7 @@ bool is_practice_folder(const fs::path& directory);
 Result<Practice> load_practice(const Language& language, const fs::path& directory);
 Status save_practice(const Practice& practice);
 
-// `name` is "offices", "delivery" or "console".
+// `name` is "offices", "delivery", "bureau" or "console".
 Background practice_service(const fs::path& directory, const std::string& name);
 
 // Stops the manual services, starts the others, and waits until those are ready; kIo, kTimeout.
