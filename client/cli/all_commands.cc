@@ -57,6 +57,7 @@ void add_all_commands(Subcommand& app, Context& context) {
     add_commitment_commands(app, context);
     add_proposal_query(app, context);
     add_join_command(app, context);
+    add_apply_command(app, context);
     add_approve_command(app, context);
     buy::add_commands(app, context);
     call::add_call_command(app, context);

@@ -56,7 +56,9 @@ class BoundPort {
     [[nodiscard]] std::uint16_t number() const {
         sockaddr bound{};
         socklen_t size = sizeof bound;
-        return ::getsockname(socket_, &bound, &size) == 0 ? ntohs(std::bit_cast<sockaddr_in>(bound).sin_port) : std::uint16_t{0};
+        return ::getsockname(socket_, &bound, &size) == 0
+                   ? ntohs(std::bit_cast<sockaddr_in>(bound).sin_port)
+                   : std::uint16_t{0};
     }
 
   private:
@@ -96,9 +98,7 @@ Result<std::vector<std::uint16_t>> free_ports(const std::string& host, std::size
     return ports;
 }
 
-std::uint16_t ephemeral_port() {
-    return BoundPort("127.0.0.1", 0, /*reuse=*/false).number();
-}
+std::uint16_t ephemeral_port() { return BoundPort("127.0.0.1", 0, /*reuse=*/false).number(); }
 
 bool is_port_taken(const std::string& host, std::uint16_t port) {
     return BoundPort(host, port, /*reuse=*/true).error() == EADDRINUSE;

@@ -49,6 +49,7 @@ bool remember_alias(Context& context, const std::string& alias, const std::strin
                     const std::string& replaced = {});
 
 // Gives the alias to `id` in that client.toml, in place of `replaced`. The rest of the file stays as its owner wrote it.
-Status write_alias(const std::filesystem::path& file, const std::string& alias, const std::string& id, const std::string& replaced);
+Status write_alias(const std::filesystem::path& file, const std::string& alias,
+                   const std::string& id, const std::string& replaced);
 
 }  // namespace sanquan::cli

@@ -16,7 +16,15 @@ constexpr unsigned kCasesPerRunMax = 100'000;
 Status run_approve(Context& context, const ApproveFlags& flags) {
     const auto is_case = [](const std::string& name) { return !subject_of_name(name).empty(); };
     const bool decides = flags.refuse || !flags.level.empty() || !flags.reason.empty();
-    if (flags.names.empty() && (decides || flags.yes)) {
+    if (flags.all && (flags.from.empty() || !flags.names.empty())) {
+        return fail(
+            Code::kBadRequest,
+            context.say(
+                "--all decides the cases of one organisation; name it with --from, and name no "
+                "case",
+                "--all 用于办理同一机构的全部事项；请用 --from 指明该机构，且不要另列事项"));
+    }
+    if (flags.names.empty() && !flags.all && (decides || flags.yes)) {
         return fail(Code::kBadRequest,
                     context.say("--yes, --refuse, --level and --reason apply only to named cases; "
                                 "leave them out to see the cases and their names",
@@ -45,6 +53,11 @@ Status run_approve(Context& context, const ApproveFlags& flags) {
 
 void add_decision_flags(Subcommand& command, ApproveFlags& flags) {
     command.add_options({
+        {"--from", &flags.from, "Only the cases of this owner, seller or applicant",
+         "仅办理该所有权人、卖方或申请方的事项"},
+        {"--all", &flags.all,
+         "With --from: show its cases as one summary, and decide them together",
+         "与 --from 同用：汇总显示其全部事项，一并办理"},
         {"--yes", &flags.yes, "Do not ask about the named cases", "对指明的事项不再询问"},
         {"--refuse", &flags.refuse, "Refuse the named cases", "拒绝指明的事项"},
         {"--level", &flags.level,
@@ -60,7 +73,8 @@ void add_decision_flags(Subcommand& command, ApproveFlags& flags) {
         {"--keep-in", &flags.evidence.folder,
          "Folder that keeps the evidence (default: evidence, beside the keys)",
          "保存依据的目录（默认为密钥目录旁的 evidence）"},
-        {"--until", &flags.until, "When a passed review expires", "审查结论的有效期截止时间"},
+        {"--until", &flags.until, "When a passed review, or an applicant's access, expires",
+         "审查结论或申请方使用权的有效期截止时间"},
     });
 }
 
@@ -70,12 +84,12 @@ void add_approve_command(Subcommand& app, Context& context) {
     const auto flags = std::make_shared<ApproveFlags>();
     auto* command = app.add_command(
         "approve",
-        "Decide the gradings, certificates, reviews, listings, editions and applications that wait "
-        "for your "
-        "office",
-        "办理本机构的待审批事项：分级、发证、审查、挂牌、版次和入会申请",
+        "Decide the gradings, certificates, reviews, listings, provisions, editions and "
+        "applications that wait for your office",
+        "办理本机构的待审批事项：分级、发证、审查、挂牌、开放共享、版次及各类申请",
         "sanquan approve --as sector-authority\n"
         "  sanquan approve 530000S0100000001S --evidence report.pdf --as secrecy-authority\n"
+        "  sanquan approve --all --from tourism-bureau --as sector-authority\n"
         "  sanquan approve LISTING --refuse --reason 'the title misleads' --as data-exchange\n"
         "  sanquan approve lake-weather.application.json --as informatisation-authority");
     command->add_note(

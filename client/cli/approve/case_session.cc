@@ -11,6 +11,7 @@
 #include "client/cli/approve/office_case.h"
 #include "client/cli/operations/operation_fields.h"
 #include "client/cli/shell/command.h"
+#include "client/support/aliases.h"
 #include "client/support/directory.h"
 #include "client/support/error_text.h"
 #include "client/support/reader.h"
@@ -40,7 +41,11 @@ class CaseSession {
         now_ = ripeness_time(context_);
         check_listings();
         SANQUAN_TRY(load_case_inspections(context_, ledger_, queue_));
-        SANQUAN_TRY(flags_.names.empty() ? ask_about_queue() : decide_named(named));
+        if (flags_.all) {
+            SANQUAN_TRY(decide_all(named));
+        } else {
+            SANQUAN_TRY(flags_.names.empty() ? ask_about_queue() : decide_named(named));
+        }
         SANQUAN_TRY(drop_changed());
         SANQUAN_TRY(make_decisions());
         const Status sent = send_decisions(context_, ledger_, office_, decisions_);
@@ -183,7 +188,7 @@ class CaseSession {
     Status decide_named(const OfficerAnswer& answer) {
         std::map<std::string, const OfficeCase*> waiting;
         for (const OfficeCase& one : queue_.cases) {
-            waiting[one.subject] = &one;
+            waiting[one.subject] = one.is_from(flags_.from) ? &one : nullptr;
         }
         Cases cases;
         std::set<std::string> taken;
@@ -209,6 +214,22 @@ class CaseSession {
         }
         return cases.empty() || flags_.yes || !has_officer_terminal(context_) ? Status()
                                                                               : confirm_named();
+    }
+
+    // Nobody has named these cases, so a script must agree to them too.
+    Status decide_all(const OfficerAnswer& answer) {
+        Cases cases;
+        for (const OfficeCase& one : queue_.cases) {
+            if (flags_.refuse || one.ripe <= now_) {
+                SANQUAN_TRY(check_answer_fits(context_, one, answer));
+                cases.push_back(&one);
+                answered_.emplace_back(&one, answer);
+            }
+        }
+        if (!context_.json) {
+            std::cout << cases_overview(context_, cases, until_);
+        }
+        return cases.empty() || flags_.yes ? Status() : confirm_named();
     }
 
     Status confirm_named() {
@@ -273,6 +294,7 @@ class CaseSession {
                 one->subject, case_heading(context_, *one), refuses ? "refused" : "approved",
                 refuses ? context_.say("Refused", "已拒绝") : context_.say("Approved", "已批准"),
                 decision_operations(chain, *one, answer, until_, names_seen)};
+            decision.is_atomic = one->application && !refuses;
             Bytes digest;
             for (wire::Operation& operation : decision.operations) {
                 std::string* field = evidence_field(operation);
@@ -324,7 +346,15 @@ class CaseSession {
     [[nodiscard]] std::string outcome_text() const {
         std::string text;
         for (const Decision& decision : decisions_) {
-            text += decision_text(context_, decision);
+            text += flags_.all && decision.is_done() ? "" : decision_text(context_, decision);
+        }
+        if (const auto done = std::ranges::count_if(decisions_, &Decision::is_done);
+            flags_.all && done > 0) {
+            text += flags_.refuse
+                        ? context_.say("Refused: {0} of {1}\n", "已拒绝 {0} 项，共 {1} 项\n", done,
+                                       decisions_.size())
+                        : context_.say("Approved: {0} of {1}\n", "已批准 {0} 项，共 {1} 项\n", done,
+                                       decisions_.size());
         }
         if (!evidence_.last_file().empty()) {
             const auto& file = evidence_.last_file();
@@ -380,11 +410,45 @@ class CaseSession {
     std::vector<Decision> decisions_;
 };
 
+// A dataset's code, and so its title, also names the one application that waits for it.
+Status name_applications(const Context& context, client::LedgerClient& ledger,
+                         ApproveFlags& flags) {
+    SANQUAN_TRY_ASSIGN(const auto waiting, load_application_cases(context, ledger));
+    for (std::string& name : flags.names) {
+        const auto fits = [&](const OfficeCase& one) {
+            return one.code == name && one.is_from(flags.from);
+        };
+        const auto count = std::ranges::count_if(waiting, fits);
+        if (count == 0) {
+            continue;
+        }
+        // An authority may own data too, and the code has always named the asset's own case.
+        SANQUAN_TRY_ASSIGN(const auto own, load_named_cases(context, ledger, {name}));
+        if (!own.cases.empty() && own.cases.front().is_from(flags.from)) {
+            continue;
+        }
+        if (count > 1) {
+            return fail(Code::kBadRequest,
+                        context.say("{0} applications wait for {1}; name the applicant with "
+                                    "--from, or see them with `sanquan approve{2}`",
+                                    "{1} 有 {0} 项待办申请；请用 --from 指明申请方，或用 `sanquan "
+                                    "approve{2}` 逐项查看",
+                                    count, name, flag_with("as", flags.as)));
+        }
+        name = std::ranges::find_if(waiting, fits)->subject;
+    }
+    return {};
+}
+
 }  // namespace
 
-Status decide_cases(Context& context, const ApproveFlags& flags) {
+Status decide_cases(Context& context, ApproveFlags flags) {
     SANQUAN_TRY_ASSIGN(const auto* profile, context.profile());
     SANQUAN_TRY_ASSIGN(auto ledger, open_ledger(context, flags.as));
+    if (!flags.from.empty()) {
+        SANQUAN_TRY_ASSIGN(flags.from, organisation_named(context, flags.from));
+    }
+    SANQUAN_TRY(flags.names.empty() ? Status() : name_applications(context, ledger, flags));
     SANQUAN_TRY_ASSIGN(auto evidence, EvidenceKeeper::open(context, flags.evidence));
     SANQUAN_TRY_ASSIGN(const std::uint64_t until_ms, parse_time_ms(context, flags.until));
     return CaseSession(context, flags, ledger, evidence, profile->organisation_id(flags.as),

@@ -13,6 +13,8 @@ namespace sanquan::cli {
 struct ApproveFlags {
     std::vector<std::string> names;  // cases, or application files
     std::string as;
+    std::string from;  // only the cases of this organisation
+    bool all = false;
     bool wait = false;
     bool yes = false;
     bool refuse = false;
@@ -23,7 +25,7 @@ struct ApproveFlags {
     EvidenceFlags evidence;
 };
 
-Status decide_cases(Context& context, const ApproveFlags& flags);
+Status decide_cases(Context& context, ApproveFlags flags);
 
 // `sanquan approve FILE…`: the informatisation authority registers applicants, and an exchange admits them, in either order.
 Status decide_applications(Context& context, const ApproveFlags& flags);

@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <cctype>
 #include <functional>
+#include <map>
+#include <span>
 #include <sstream>
 #include <string_view>
 
@@ -23,6 +25,7 @@ namespace {
 
 // A dataset names its fields among its keywords.
 constexpr std::string_view kFieldKeyword = "field:";
+constexpr std::size_t kOverviewTitlesMax = 3;
 
 // IMPORTANT is "important" or 重要数据.
 std::string plain_word(const Context& context, const std::string& word) {
@@ -251,6 +254,16 @@ std::string approval_text(const Context& context, const OfficeCase& one, TimeMs 
     for (const wire::RecordReview& review : one.reviews) {
         acts.push_back(review_text(context, review, until));
     }
+    if (one.needs_channel) {
+        acts.emplace_back(
+            context.say("let the data be provided in this way", "同意按该方式提供数据"));
+    }
+    if (one.application) {
+        acts.push_back(
+            context.say("let the applicant fetch and use the data free of charge until {0}",
+                        "同意申请方免费获取并使用该数据，有效期至 {0}",
+                        date_text(applicant_access_end(*one.application, until), context.zone)));
+    }
     if (one.is_listing()) {
         acts.emplace_back(context.say("open the listing for orders", "准予挂牌，买方即可下单"));
     }
@@ -265,7 +278,62 @@ std::string approval_text(const Context& context, const OfficeCase& one, TimeMs 
     return listed(acts, [](const std::string& act) { return act; });
 }
 
+void add_stated_provision_lines(const Context& context, const StatedProvision& provision,
+                                LabelledLines& lines) {
+    lines.add("provision", "提供方式", provision_way_text(context, provision));
+    for (const std::string& condition : provision.conditions) {
+        lines.add("conditions", "开放条件", condition);
+    }
+    lines.add("terms of use", "使用条款", provision.terms);
+    lines.add("file", "文件名", provision.file);
+}
+
+// Objections, explained identifiers and an office's own count are reasons to read a case.
+bool is_routine(const OfficeCase& one) {
+    const auto& seller = one.inspections.seller;
+    return one.subject == one.code && one.edition.number() == 0 &&
+           one.asset.open_objections() == 0 && !one.inspections.office &&
+           (!seller || seller->explanations.empty());
+}
+
+std::string common_case_lines(const Context& context, const OfficeCase& one, TimeMs until) {
+    LabelledLines lines(context);
+    lines.add("owner", "所有权人", listed(one.asset.owners(), [&](const auto& share) {
+                  return context.directory().organisation(share.organisation());
+              }));
+    lines.add("level, source", "级别与来源",
+              plain_word(context, wire::Level_Name(one.asset.level())) + ", " +
+                  plain_word(context, wire::SourceClass_Name(one.asset.source_class())));
+    lines.add("provision", "提供方式",
+              one.provision ? provision_way_text(context, *one.provision) : "");
+    lines.add("if you approve", "批准即表示", approval_text(context, one, until));
+    return lines.text();
+}
+
 }  // namespace
+
+std::string cases_overview(const Context& context, const std::vector<const OfficeCase*>& cases,
+                           TimeMs until) {
+    std::string text;
+    std::map<std::string, std::vector<std::string>> groups;
+    for (const OfficeCase* one : cases) {
+        if (is_routine(*one)) {
+            groups[common_case_lines(context, *one, until)].push_back(
+                value_text(context, "title", to_json(one->dataset.title())));
+        } else {
+            text += case_heading(context, *one) + '\n' + case_lines(context, *one, until);
+        }
+    }
+    for (const auto& [lines, titles] : groups) {
+        const auto named = std::span(titles).first(std::min(titles.size(), kOverviewTitlesMax));
+        const std::string names = listed(named, std::identity());
+        text += named.size() == titles.size() ? names
+                                              : context.say("{0} and {1} more", "{0}及另外 {1} 项",
+                                                            names, titles.size() - named.size());
+        text += '\n' + lines;
+    }
+    return text;
+}
 
 std::string case_heading(const Context& context, const OfficeCase& one) {
     return context.say("{0} ({1})", "{0}（{1}）",
@@ -274,7 +342,15 @@ std::string case_heading(const Context& context, const OfficeCase& one) {
 
 std::string case_lines(const Context& context, const OfficeCase& one, TimeMs until) {
     LabelledLines lines(context);
-    add_asset_lines(context, one, lines);
+    if (one.application) {
+        lines.add("asset", "资产编码", one.code);
+        add_data_application_lines(context, *one.application, lines);
+    } else {
+        add_asset_lines(context, one, lines);
+    }
+    if (one.provision) {
+        add_stated_provision_lines(context, *one.provision, lines);
+    }
     if (one.is_listing()) {
         add_listing_lines(context, one.listing, lines);
         lines.add("plan", "套餐", plan_text(context, one.plan));

@@ -65,9 +65,9 @@ Result<OfficeQueue> await_cases(Context& context, client::LedgerClient& ledger,
     std::string told;
     while (true) {
         const auto asked = WaitClock::now();
-        auto queue = subjects.empty()
-                         ? load_office_queue(context, ledger, ripeness_time(context), flags.limit)
-                         : load_named_cases(context, ledger, subjects);
+        auto queue = subjects.empty() ? load_office_queue(context, ledger, ripeness_time(context),
+                                                          flags.limit, flags.from)
+                                      : load_named_cases(context, ledger, subjects);
         const auto reading = WaitClock::now() - asked;
         // A node that restarts must not end a wait of days.
         if (!queue && (told.empty() || info(queue.error().code).group != CodeGroup::kOperating)) {
@@ -83,7 +83,9 @@ Result<OfficeQueue> await_cases(Context& context, client::LedgerClient& ledger,
                 return flags.refuse || one.ripe <= now;
             });
             // A named case that is not there was decided already, or is another office's, and may never come.
-            const std::size_t wanted = subjects.empty() ? 1 : queue->cases.size();
+            const std::size_t wanted =
+                subjects.empty() ? std::max<std::size_t>(1, flags.all ? queue->cases.size() : 0)
+                                 : queue->cases.size();
             if (!flags.wait || std::cmp_greater_equal(ready, wanted)) {
                 return queue;
             }

@@ -5,6 +5,7 @@
 
 namespace sanquan::cli {
 
+void add_apply_command(Subcommand& app, Context& context);
 void add_approve_command(Subcommand& app, Context& context);
 void add_desensitise_command(Subcommand& asset, Context& context);
 void add_join_command(Subcommand& app, Context& context);

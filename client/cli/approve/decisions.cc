@@ -57,6 +57,9 @@ std::vector<wire::Operation> asset_operations(const Chain& chain, const OfficeCa
         review.set_reason(answer.reason);
         review.set_seen(seen());
     }
+    if (one.needs_channel && one.provision) {
+        operations.push_back(make_provision_answer(one.code, *one.provision, answer));
+    }
     return operations;
 }
 
@@ -65,6 +68,10 @@ Status send_decision_batch(Context& context, client::LedgerClient& ledger,
     SANQUAN_TRY_ASSIGN(const auto* profile, context.profile());
     client::TransactionBuilder builder(profile->chain, office);
     builder.ledger_time(context.ledger_time());
+    const bool is_atomic = batch.items.front()->is_atomic;
+    if (is_atomic) {
+        builder.mode(wire::ATOMIC);
+    }
     for (wire::Operation& operation : batch.operations) {
         builder.add(std::move(operation));
     }
@@ -78,6 +85,10 @@ Status send_decision_batch(Context& context, client::LedgerClient& ledger,
     SANQUAN_TRY_ASSIGN(const auto outcome, api::Outcome::read(answer.body));
     const api::Receipt receipt = outcome.receipt();
     const auto results = receipt.results();
+    if (is_atomic && !results.empty() && results[results.size() - 1].code() != "OK") {
+        batch.items.front()->refusal = results[results.size() - 1].json();
+        return {};
+    }
     for (std::size_t i = 0; i < batch.items.size(); ++i) {
         // A transaction that is refused as a whole has no results.
         const bool has_result = results.size() == batch.items.size();
@@ -100,10 +111,12 @@ Status check_answer_fits(const Context& context, const OfficeCase& one,
     const char* problem = nullptr;
     if (regrades && one.is_listing()) {
         problem = context.say("a listing has no level of its own", "挂牌没有单独的级别");
+    } else if (regrades && one.application) {
+        problem = context.say("an application has no level", "申请没有级别");
     } else if (regrades && one.is_edition()) {
         problem = context.say("an edition has no level of its own", "版次没有单独的级别");
     } else if (refuses && one.subject == one.code && !is_open_registration(one) &&
-               one.reviews.empty()) {
+               one.reviews.empty() && !one.needs_channel) {
         problem = context.say(
             "a certified asset cannot be refused; skip it, or see `sanquan asset change-status "
             "--help`",
@@ -124,6 +137,9 @@ Status check_answer_fits(const Context& context, const OfficeCase& one,
 std::vector<wire::Operation> decision_operations(const Chain& chain, const OfficeCase& one,
                                                  const OfficerAnswer& answer, TimeMs until,
                                                  bool names_seen) {
+    if (one.application) {
+        return make_application_answer(*one.application, answer, until);
+    }
     wire::Operation operation;
     const bool approves = answer.choice == Choice::kApprove;
     if (one.is_listing()) {
@@ -180,9 +196,11 @@ Status send_decisions(Context& context, client::LedgerClient& ledger, const std:
     });
     std::size_t count = 0;
     for (Decision& decision : decisions) {
+        SANQUAN_TRY(decision.is_atomic ? batcher.flush() : Status());
         for (const wire::Operation& operation : decision.operations) {
             SANQUAN_TRY(batcher.add(operation, &decision));
         }
+        SANQUAN_TRY(decision.is_atomic ? batcher.flush() : Status());
         progress.update(fmt::format("{0}/{1}", ++count, decisions.size()));
     }
     return batcher.flush();

@@ -31,6 +31,7 @@ struct Decision {
     std::string done;     // the same for people
     std::vector<wire::Operation> operations = {};
     std::string evidence = {};  // hexadecimal
+    bool is_atomic = false;     // its operations get a transaction of their own
     // What came of it.
     std::string transaction = {};
     boost::json::object refusal = {};  // the result of the first refused operation

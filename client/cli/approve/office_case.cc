@@ -4,6 +4,7 @@
 #include <boost/json/array.hpp>
 #include <cstdint>
 #include <functional>
+#include <limits>
 #include <utility>
 
 #include "client/api/answers.h"
@@ -29,6 +30,11 @@ bool is_listing_id(const std::string& text) {
     return text.size() == kListingIdLength && text.starts_with("L-") && from_hex(text.substr(2));
 }
 
+bool is_application_id(const std::string& text) {
+    return text.size() == kListingIdLength + 1 && text.starts_with("ST-") &&
+           from_hex(text.substr(3));
+}
+
 json::array step_names(const OfficeCase& one) {
     json::array names;
     if (one.needs_grading) {
@@ -40,6 +46,12 @@ json::array step_names(const OfficeCase& one) {
     for (const wire::RecordReview& review : one.reviews) {
         names.emplace_back(wire::ReviewKind_Name(review.kind()) +
                            (review.sector().empty() ? "" : "/" + review.sector()));
+    }
+    if (one.needs_channel) {
+        names.emplace_back("channel");
+    }
+    if (one.application) {
+        names.emplace_back("data-application");
     }
     if (one.is_listing()) {
         names.emplace_back("approve");
@@ -60,6 +72,8 @@ void add_owed_step(OfficeCase& one, const api::SaleStep& step) {
         one.needs_grading = true;
     } else if (operation.has_certify_asset()) {
         one.needs_certificate = true;
+    } else if (operation.has_set_channel() && one.provision) {
+        one.needs_channel = true;
     } else if (operation.has_record_review()) {
         one.reviews.emplace_back().set_kind(operation.record_review().kind());
         one.reviews.back().set_sector(operation.record_review().sector());
@@ -96,6 +110,7 @@ Result<std::vector<OfficeCase>> cases_of_entry(const api::AssetSteps& entry) {
     SANQUAN_TRY(from_json(entry.asset().json(), about.asset));
     SANQUAN_TRY(from_json(entry.dataset().json(), about.dataset));
     SANQUAN_TRY(from_json(entry.description().json(), about.description));
+    about.provision = read_stated_provision(entry);
     std::vector<OfficeCase> cases{about};
     for (const api::SaleStep& step : entry.steps()) {
         const std::string name = step.step();
@@ -147,12 +162,24 @@ std::string OfficeCase::name() const {
     for (const json::value& step : step_names(*this)) {
         owed.append(step.get_string().c_str()).push_back('\0');
     }
+    owed += provision ? provision->statement : "";
     const Digest terms =
         hash(HashAlgorithm::kSha256, {encode(listing), encode(plan), encode(edition)});
     // The mark is only a name, so it is the same under every suite.
     const Digest seen = asset_as_seen(Chain(), asset, dataset, description);
     const Digest mark = hash(HashAlgorithm::kSha256, {seen.view(), terms.view(), owed});
     return subject + '@' + mark.hex().substr(0, kMarkDigits);
+}
+
+bool OfficeCase::is_from(const std::string& organisation) const {
+    if (organisation.empty()) {
+        return true;
+    }
+    if (application || is_listing()) {
+        return organisation == (application ? application->applicant() : listing.seller());
+    }
+    return std::ranges::any_of(
+        asset.owners(), [&](const auto& share) { return share.organisation() == organisation; });
 }
 
 bool OfficeCase::has_name(const std::string& typed) const {
@@ -164,16 +191,44 @@ std::string subject_of_name(const std::string& typed) {
     const auto slash = subject.find('/');
     const bool has_number =
         slash == std::string::npos || parse_whole<std::uint32_t>(subject.substr(slash + 1));
-    return is_listing_id(subject) || (parse_asset_code(subject.substr(0, slash)) && has_number)
+    return is_listing_id(subject) || is_application_id(subject) ||
+                   (parse_asset_code(subject.substr(0, slash)) && has_number)
                ? subject
                : std::string();
 }
 
+Result<std::vector<OfficeCase>> load_application_cases(const Context& context,
+                                                       client::LedgerClient& ledger) {
+    std::vector<OfficeCase> cases;
+    PageWalk walk{"/v1/applications?side=provider&", std::numeric_limits<std::uint32_t>::max()};
+    const Status read =
+        walk_pages(context, ledger, walk, &api::DataApplicationPage::applications,
+                   [&](const api::DataApplication& application) {
+                       if (is_pending(application) && is_application_id(application.id())) {
+                           OfficeCase& one = cases.emplace_back();
+                           one.subject = application.id();
+                           one.code = application.asset();
+                           one.dataset.mutable_title()->set_en(application.title().en());
+                           one.dataset.mutable_title()->set_zh(application.title().zh());
+                           one.application = application;
+                       }
+                   });
+    // Older nodes lack the route.
+    if (!read && read.error().code != Code::kNoSuchResource) {
+        return tl::unexpected(read.error());
+    }
+    std::ranges::reverse(cases);
+    return cases;
+}
+
 Result<OfficeQueue> load_office_queue(const Context& context, client::LedgerClient& ledger,
-                                      TimeMs now, std::size_t limit) {
+                                      TimeMs now, std::size_t limit, const std::string& from) {
     OfficeQueue queue;
     std::size_t ripe = 0;
-    SANQUAN_TRY(walk_cases(context, ledger, kQueueTarget, [&](OfficeCase one) {
+    const auto take = [&](OfficeCase one) {
+        if (!one.is_from(from)) {
+            return true;
+        }
         const bool is_ripe = one.ripe <= now;
         if ((is_ripe ? ripe : queue.cases.size() - ripe) == limit) {
             queue.has_more = true;
@@ -182,7 +237,11 @@ Result<OfficeQueue> load_office_queue(const Context& context, client::LedgerClie
         ripe += is_ripe ? 1U : 0U;
         queue.cases.push_back(std::move(one));
         return true;
-    }));
+    };
+    SANQUAN_TRY_ASSIGN(const auto applications, load_application_cases(context, ledger));
+    if (std::ranges::all_of(applications, take)) {
+        SANQUAN_TRY(walk_cases(context, ledger, kQueueTarget, take));
+    }
     return queue;
 }
 
@@ -196,7 +255,12 @@ Result<OfficeQueue> load_named_cases(const Context& context, client::LedgerClien
         }
         return !missing.empty();
     };
-    if (subjects.size() > kSingleLookUpsMax) {
+    if (std::ranges::any_of(subjects, is_application_id)) {
+        SANQUAN_TRY_ASSIGN(const auto applications, load_application_cases(context, ledger));
+        std::ranges::for_each(applications, take);
+        std::erase_if(missing, is_application_id);
+    }
+    if (missing.size() > kSingleLookUpsMax) {
         SANQUAN_TRY(walk_cases(context, ledger, kQueueTarget, take));
         return queue;
     }
@@ -247,6 +311,18 @@ json::object office_case_json(const OfficeCase& one, TimeMs now) {
     }
     if (one.inspections.is_supported) {
         shown["inspections"] = one.inspections.json;
+    }
+    if (one.application) {
+        shown["application"] = one.application->json();
+    }
+    if (const auto& stated = one.provision) {
+        shown["provision"] = {
+            {"statement", stated->statement},
+            {"way", word_of(stated->way)},
+            {"file", stated->file},
+            {"terms", stated->terms},
+            {"conditions", json::array(stated->conditions.begin(), stated->conditions.end())},
+            {"offices", json::array(stated->offices.begin(), stated->offices.end())}};
     }
     if (one.checks) {
         shown["checks"] = checks_json(*one.checks);

@@ -1,4 +1,5 @@
-// An office's queue, read from /v1/steps. A case is one asset, listing or edition, with all that the office owes it.
+// An office's queue, read from /v1/steps and /v1/applications.
+// A case is one asset, listing, edition or application for data, with all that the office owes it.
 #pragma once
 
 #include <boost/json/object.hpp>
@@ -9,6 +10,7 @@
 #include <vector>
 
 #include "client/cli/approve/listing_checks.h"
+#include "client/cli/approve/provision_case.h"
 #include "client/cli/shell/command.h"
 #include "client/lib/ledger_client.h"
 #include "client/trade/signed_inspection.h"
@@ -20,13 +22,17 @@ namespace sanquan::cli {
 
 // SECURITY: what is shown and what is signed both come from these fields, so a node cannot make them differ.
 struct OfficeCase {
-    std::string subject;  // the asset's code, the listing's id, or CODE/NUMBER for an edition
+    std::string
+        subject;  // the asset's code, a listing's or application's id, or CODE/NUMBER for an edition
     std::string code;
     wire::AssetRecord asset;
     wire::Dataset dataset;
     wire::Text description;
     bool needs_grading = false;
     bool needs_certificate = false;
+    bool needs_channel = false;  // the authority decides on the provision
+    std::optional<StatedProvision> provision;
+    std::optional<api::DataApplication> application;
     std::vector<wire::RecordReview> reviews;  // kind and sector
     wire::ListingRecord listing;              // empty unless the subject is a listing
     wire::Plan plan;                          // of that listing
@@ -37,7 +43,11 @@ struct OfficeCase {
     trade::FileInspections inspections;   // nor are these
 
     [[nodiscard]] bool is_edition() const { return subject.find('/') != std::string::npos; }
-    [[nodiscard]] bool is_listing() const { return subject != code && !is_edition(); }
+    [[nodiscard]] bool is_listing() const {
+        return subject != code && !is_edition() && !application;
+    }
+    // Whether that organisation is its applicant, its seller, or otherwise an owner. An empty id fits every case.
+    [[nodiscard]] bool is_from(const std::string& organisation) const;
     // The leading group decides on a stopped edition.
     [[nodiscard]] bool is_appeal() const {
         return is_edition() && edition.status() == wire::EDITION_STOPPED;
@@ -58,7 +68,11 @@ struct OfficeQueue {
 
 // The first `limit` cases that are ripe at `now`, and at most as many that are not.
 Result<OfficeQueue> load_office_queue(const Context& context, client::LedgerClient& ledger,
-                                      TimeMs now, std::size_t limit);
+                                      TimeMs now, std::size_t limit, const std::string& from = {});
+
+// The applications for the reader's data that wait, oldest first.
+Result<std::vector<OfficeCase>> load_application_cases(const Context& context,
+                                                       client::LedgerClient& ledger);
 
 // The cases with these subjects, as far as they wait for the reader.
 Result<OfficeQueue> load_named_cases(const Context& context, client::LedgerClient& ledger,
@@ -75,5 +89,9 @@ std::string case_heading(const Context& context, const OfficeCase& one);
 
 // The lines below the heading. A review that passes will last `until` then.
 std::string case_lines(const Context& context, const OfficeCase& one, TimeMs until);
+
+// Many cases in few lines. Assets that agree in all that the decision rests on are counted together, and the others shown in full.
+std::string cases_overview(const Context& context, const std::vector<const OfficeCase*>& cases,
+                           TimeMs until);
 
 }  // namespace sanquan::cli

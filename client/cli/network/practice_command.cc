@@ -70,7 +70,9 @@ Result<Practice> found_practice(const PracticeFlags& flags) {
     options.plan = std::move(plan);
     SANQUAN_TRY(create_network(
         options, [&](const std::string& node) { return initialise_node(flags.directory, node); }));
-    return Practice{.directory = flags.directory, .founding = flags.founding(), .bureaus = {kPracticeProvider, kPracticeRecipient}};
+    return Practice{.directory = flags.directory,
+                    .founding = flags.founding(),
+                    .bureaus = {kPracticeProvider, kPracticeRecipient}};
 }
 
 Result<Practice> reopen_practice(const Context& context, Subcommand& command,
@@ -152,7 +154,8 @@ void show_practice(const Context& context, const PracticeFlags& flags, const Pra
                                      "  企业  {0}，各有 {1} 元\n", names, kPracticeDeposit)
                        : context.say("  companies  {0}\n", "  企业  {0}\n", names);
     if (!practice.bureaus.empty()) {
-        lines += context.say("  bureaus    {0}\n", "  机关  {0}\n", practice_names(context, practice.bureaus));
+        lines += context.say("  bureaus    {0}\n", "  机关  {0}\n",
+                             practice_names(context, practice.bureaus));
     }
     lines +=
         practice_services_text(context, flags.directory) + profile_advice(context, flags.directory);
@@ -239,7 +242,8 @@ void add_practice_options(Subcommand& command, const Context& context, PracticeF
         {"--offices", &flags.modes["offices"],
          "manual: you decide for the offices, with `sanquan approve`",
          "manual：用 `sanquan approve` 手动审批", mode},
-        {"--delivery", &flags.modes["delivery"], "manual: you run `sanquan serve` for lake-weather and tourism-bureau",
+        {"--delivery", &flags.modes["delivery"],
+         "manual: you run `sanquan serve` for lake-weather and tourism-bureau",
          "manual：自行为 lake-weather 和 tourism-bureau 运行 `sanquan serve`", mode},
         {"--console", &flags.modes["console"], "manual: you run `sanquan console`",
          "manual：自行运行 `sanquan console`", mode},

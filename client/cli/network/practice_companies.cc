@@ -28,19 +28,19 @@ std::vector<std::string> joining_words(const std::string& alias, const std::stri
 }
 
 // A bureau's id does not follow from its alias, so that a later company can take both.
-std::string bureau_id(const std::string& alias) {
-    return id_for_alias("lake-" + alias);
-}
+std::string bureau_id(const std::string& alias) { return id_for_alias("lake-" + alias); }
 
 // Returns the application's file.
-Result<std::string> apply_as_bureau(const Language& language, const Practice& practice, const std::string& alias) {
+Result<std::string> apply_as_bureau(const Language& language, const Practice& practice,
+                                    const std::string& alias) {
     const std::string id = bureau_id(alias);
     std::string file = (practice.directory / "practice" / (id + ".application.json")).string();
     const bool is_tourism = alias == kPracticeProvider;
     SANQUAN_TRY(write_alias(practice.directory / "client.toml", alias, id, id));
     SANQUAN_TRY(run_in_practice(language, practice,
-        {"join", alias, "--out", file, "--kind", "GOVERNMENT_BODY", "--name", is_tourism ? "Tourism Bureau" : "Transport Bureau",
-         "--name", is_tourism ? "湖区文化和旅游局" : "湖区交通运输局"}));
+                                {"join", alias, "--out", file, "--kind", "GOVERNMENT_BODY",
+                                 "--name", is_tourism ? "Tourism Bureau" : "Transport Bureau",
+                                 "--name", is_tourism ? "湖区文化和旅游局" : "湖区交通运输局"}));
     return file;
 }
 
@@ -68,7 +68,8 @@ Status admit_practice_companies(const Language& language, std::set<std::string> 
     std::vector<std::string> files;
     for (const std::string& alias : aliases) {
         if (practice.bureaus.erase(alias) == 1) {
-            SANQUAN_TRY(write_alias(practice.directory / "client.toml", alias, id_for_alias(alias), bureau_id(alias)));
+            SANQUAN_TRY(write_alias(practice.directory / "client.toml", alias, id_for_alias(alias),
+                                    bureau_id(alias)));
             SANQUAN_TRY(save_practice(practice));
         }
         files.push_back((practice.directory / "practice" / (alias + ".application.json")).string());

@@ -139,7 +139,7 @@ Result<Practice> load_practice(const Language& language, const fs::path& directo
                     member_object(settings, "founding"),
                     {manual.begin(), manual.end()},
                     {companies.begin(), companies.end()},
-{bureaus.begin(), bureaus.end()}};
+                    {bureaus.begin(), bureaus.end()}};
 }
 
 Status save_practice(const Practice& practice) {
@@ -168,7 +168,7 @@ Status start_practice_services(const Language& language, const Practice& practic
     for (const PracticeServiceKind& kind : kPracticeServices) {
         const Background service = practice_service(practice.directory, kind.name);
         if (practice.manual.contains(kind.option) ||
-(service.name == "bureau" && !practice.bureaus.contains(kPracticeProvider))) {
+            (service.name == "bureau" && !practice.bureaus.contains(kPracticeProvider))) {
             SANQUAN_TRY(stop_all({service}, kServicePatience));
         } else if (!service.pid() && (service.name != "console" || !installed_console().empty())) {
             log_sizes_before[&kind] = service.log_size();
@@ -211,13 +211,15 @@ std::string practice_services_text(const Language& language, const fs::path& dir
                                      "  审批  各部门自动批准，记录见 {0}\n", offices.log.string())
                       : language.say("  offices    wait for you: sanquan approve --as OFFICE\n",
                                      "  审批  须手动办理：sanquan approve --as 部门\n");
-    const std::string senders = practice_service(directory, "bureau").pid()
-        ? language.say("{0} and {1}", "{0} 和 {1}", kPracticeSeller, kPracticeProvider) : kPracticeSeller;
-    lines += practice_service(directory, "delivery").pid()
-                 ? language.say("  delivery   runs for {0}\n", "  交付  {0} 的交付服务已启动\n",
-senders)
-                 : language.say("  delivery   is yours to start: sanquan serve --as {0}\n",
-                                "  交付  须自行启动：sanquan serve --as {0}\n", kPracticeSeller);
+    const std::string senders =
+        practice_service(directory, "bureau").pid()
+            ? language.say("{0} and {1}", "{0} 和 {1}", kPracticeSeller, kPracticeProvider)
+            : kPracticeSeller;
+    lines +=
+        practice_service(directory, "delivery").pid()
+            ? language.say("  delivery   runs for {0}\n", "  交付  {0} 的交付服务已启动\n", senders)
+            : language.say("  delivery   is yours to start: sanquan serve --as {0}\n",
+                           "  交付  须自行启动：sanquan serve --as {0}\n", kPracticeSeller);
     if (const std::string url = practice_console_url(directory); !url.empty()) {
         lines += language.say(
             "  console    {0}\n             Sign in with a key file from {1}, and the line in "

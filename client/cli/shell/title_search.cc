@@ -51,6 +51,9 @@ class TitleSearch {
             case Titled::kHeldAsset:
                 SANQUAN_TRY(caller_.empty() ? Status() : add_holdings());
                 break;
+            case Titled::kOnApplication:
+                SANQUAN_TRY(add_offered_on_application());
+                break;
             case Titled::kAsset:
             case Titled::kOwnAsset:
                 break;
@@ -89,6 +92,16 @@ class TitleSearch {
             });
         // Older nodes lack the route.
         return !status && status.error().code == Code::kNotFound ? Status() : status;
+    }
+
+    Status add_offered_on_application() {
+        return read(by_words("/v1/shop") + "way=application&", &api::OfferPage::datasets,
+                    [&](const api::Provision& hit) {
+                        if (is_equal(hit.title())) {
+                            add(Rank::kPreferred, hit.asset(), hit.title(),
+                                {context_.directory().organisation(hit.provider())});
+                        }
+                    });
     }
 
     // SECURITY: a paused or frozen listing keeps its rank. Otherwise a namesake would get its buyers meanwhile.

@@ -14,6 +14,7 @@ enum class Titled : std::uint8_t {
     kAsset,
     kOwnAsset,
     kHeldAsset,  // the caller has a licence for it
+    kOnApplication,
     kListing,
     kOwnListing,
     kApprovedListing,

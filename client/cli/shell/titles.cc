@@ -34,6 +34,7 @@ constexpr TitleSlot kTitleSlots[] = {
     {"asset", "sell", Titled::kOwnAsset},
     {"asset", "publish", Titled::kOwnAsset},
     {"asset", "serve", Titled::kOwnAsset},
+    {"asset", "apply", Titled::kOnApplication},
     {"asset", "renew", Titled::kHeldAsset},
     {"asset", "asset provenance", Titled::kAsset, TitleForm::kOrFile},
     {"asset", "", Titled::kAsset},
@@ -84,11 +85,13 @@ bool signs_at_once(const CLI::App& command) {
 bool is_shaped_like_id(const std::string& text) {
     constexpr std::size_t kCodeDigits = 6;
     constexpr std::size_t kFingerprintDigits = 64;
+    constexpr std::size_t kStatementIdLength = 27;
     const auto is_code_letter = [](unsigned char letter) { return letter > ' ' && letter <= '~'; };
     const auto begins = [&](const char* prefix) { return text.starts_with(prefix); };
     return std::ranges::all_of(text, is_code_letter) &&
            (text.empty() ||
             std::ranges::any_of(std::array{"L-", "O-", "G-", "V-", "MT-"}, begins) ||
+            (begins("ST-") && text.size() >= kStatementIdLength) ||
             text.find_first_not_of("0123456789") == kCodeDigits ||
             (text.size() == kFingerprintDigits &&
              text.find_first_not_of("0123456789abcdefABCDEF") == std::string::npos));
