@@ -81,6 +81,10 @@ class HostedSale:
         way.ask(self.seller, self.host, f"/v1/uploads/{self.seller.id}/remove/{self.asset}/{self.content}", b"").read()
 
 
+def peak_megabytes(pid: int) -> float:
+    return int(pathlib.Path(f"/proc/{pid}/status").read_text().partition("VmHWM:")[2].split()[0]) * 1024 / MEGABYTE
+
+
 def measure(trade: Trade, options: argparse.Namespace) -> dict[str, float]:
     host = trade.serve("--host", alias=HOST)
     sale = HostedSale(trade, options.megabytes)
@@ -94,10 +98,10 @@ def measure(trade: Trade, options: argparse.Namespace) -> dict[str, float]:
                     rates.setdefault(figure, []).append(options.megabytes / (way.clock() - began))
                     print(f"{figure}: {rates[figure][-1]:.0f} MB/s", file=sys.stderr, flush=True)
                 sale.remove(way)
-        kibibytes = int(pathlib.Path(f"/proc/{portal.pid}/status").read_text().partition("VmHWM:")[2].split()[0])
+        memory = peak_megabytes(portal.pid)
     figures = {figure: statistics.median(runs) for figure, runs in rates.items()}
     ratios = {f"ratio_{side}": figures[f"portal_{side}"] / figures[f"direct_{side}"] for side in ("up", "down")}
-    return {"megabytes": options.megabytes, **figures, **ratios, "portal_memory_mb": kibibytes * 1024 / MEGABYTE}
+    return {"megabytes": options.megabytes, **figures, **ratios, "portal_memory_mb": memory}
 
 
 def main() -> None:

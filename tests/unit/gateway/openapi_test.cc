@@ -186,6 +186,7 @@ Asked target_of(const std::string& path, const std::string& id, const KeyId& key
         {"/v1/statements/{id}",
          {std::string("/v1/statements/") + kStatement, "/v1/statements/ST-1"}},
         {"/v1/access", {"/v1/access?asset=" + asset, "/v1/access"}},
+        {"/v1/open/{code}", {"/v1/open/" + asset, "/v1/open/" + asset + "?edition=0"}},
         {"/v1/services/{organisation}", {"/v1/services/X-AUDITOR", "/v1/services/X-NOBODY"}},
         {"/v1/hosts/{organisation}/assets",
          {"/v1/hosts/X-AUDITOR/assets", "/v1/hosts/X-OWNER/assets"}},
