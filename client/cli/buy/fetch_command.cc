@@ -99,6 +99,20 @@ Status check_output_fits(const Context& context, const FetchFlags& flags, bool i
     return {};
 }
 
+// Data on application is not for sale, so the usual advice would mislead.
+std::string applicant_advice(const Context& context, const FetchFlags& flags, const api::Provision& provision) {
+    using Standing = api::DataApplicationStatus;
+    const auto application = provision.application();
+    if (application.status() == Standing::kOpen || application.status() == Standing::kOverdue) {
+        return context.say("your application has no answer yet; the provider's deadline is {0}", "本方的申请尚未得到答复；提供方的答复期限为 {0}",
+                           time_text(TimeMs{application.due_ms()}, context.zone));
+    }
+    const std::string refusal = application.status() == Standing::kRefused
+        ? context.say("the provider refused your application: {0}\n  ", "提供方拒绝了本方的申请：{0}\n  ", visible(application.answer_reason())) : "";
+    return refusal + context.say("To ask the provider for this data:\n    sanquan apply {0} --purpose PURPOSE --reason REASON{1}",
+                                 "如需向提供方申请该数据：\n    sanquan apply {0} --purpose 用途 --reason 理由{1}", visible(provision.asset()), flag_with("as", flags.as));
+}
+
 Status run_fetch(Context& context, FetchFlags& flags, trade::Buyer& buyer) {
     if (!flags.checked_file.empty()) {
         SANQUAN_TRY_ASSIGN(const auto asset, trade::find_asset_of(buyer, flags.what));
@@ -123,6 +137,10 @@ Status run_fetch(Context& context, FetchFlags& flags, trade::Buyer& buyer) {
         return fetched;
     }
     const auto asset = trade::find_asset_of(buyer, flags.what);
+    if (const auto provision = asset ? trade::find_provision_of(buyer, *asset) : api::Provision();
+        !provision.empty() && provision.way_text() != "open") {
+        return fail(code == Code::kAccessNotOpen ? Code::kAccessOnApplication : code, applicant_advice(context, flags, provision));
+    }
     return asset ? with_renewal_advice(context, buyer, flags, *asset, fetched.error()) : fetched;
 }
 

@@ -48,7 +48,10 @@ void HostSweeper::run(const std::stop_token& stop) {
 Status HostSweeper::sweep(const std::stop_token& stop) {
     std::map<std::string, Hosted> hosted;  // by seller
     SANQUAN_TRY(ledger_.read_assets<api::HostedAssetPage>("", [&](const api::HostedAsset& row) {
+        // A withdrawn dataset is kept as long as one that has left.
+        if (row.code() != api::HostedAssetCode::kProvisionEnded) {
         hosted[row.seller()][row.asset()] = row.code() == api::HostedAssetCode::kRawDataNotHosted;
+}
     }));
     for (const std::string& seller : desk_.files().load_sellers()) {
         const Status swept =

@@ -77,12 +77,8 @@ Result<Code> find_deeper_refusal(Buyer& buyer, const std::string& asset, Code co
     return is_owner ? Code::kOwnerHasNoDownload : code;
 }
 
-Result<api::OpenFileAnswer> load_open_file(Buyer& buyer, const std::string& asset, std::uint32_t edition) {
-    return api::OpenFileAnswer::read(buyer.ledger.get(seller::OpenRequest{asset, edition}.node_target()));
-}
-
 Result<Access> find_visitors_access(Buyer& buyer, const Asking& asking, const std::string& asset) {
-    const auto file = load_open_file(buyer, asset, asking.edition);
+    const auto file = api::OpenFileAnswer::read(buyer.ledger.get(seller::OpenRequest{asset, asking.edition}.node_target()));
     // An older node lacks the route.
     if (file ? find_code(file->code()) == Code::kAccessNotOpen : file.error().code == Code::kNotFound) {
         return fail(Code::kAuthenticationRequired,
@@ -282,8 +278,11 @@ Result<std::optional<Edition>> find_later_edition(Buyer& buyer, const FetchOptio
         access.what.asset.empty() || lacks_licence(access.code)) {
         return std::nullopt;
     }
-    SANQUAN_TRY_ASSIGN(const auto newest,
-                       find_newest_edition(buyer, access.what.asset, access.what.grant));
+    SANQUAN_TRY_ASSIGN(auto newest, find_newest_edition(buyer, access.what.asset, access.what.grant));
+    // A buyer keeps a withdrawn edition, but a recipient of provided data goes back to the one before.
+    if (newest && newest->record.withdrawn_ms() != 0 && find_provision_of(buyer, access.what.asset).held()) {
+        SANQUAN_TRY_ASSIGN(newest, find_newest_edition(buyer, access.what.asset, {}));
+    }
     return newest && newest->record.content() != access.content ? newest : std::nullopt;
 }
 
@@ -341,9 +340,11 @@ Result<std::string> find_asset_of(Buyer& buyer, const std::string& what) {
                                      : Result<std::string>(access.what.asset);
 }
 
-bool is_open_file_gone(Buyer& buyer, const std::string& asset, std::uint32_t edition) {
-    const auto file = load_open_file(buyer, asset, edition);
-    return file && file->gone();
+bool is_taken_back(Code code) { return code == Code::kEditionReplaced || code == Code::kEditionWithdrawn; }
+
+api::Provision find_provision_of(Buyer& buyer, const std::string& asset) {
+    const auto answer = api::ProvisionAnswer::read(buyer.ledger.get("/v1/assets/" + client::encode_segment(asset) + "/provision"));
+    return answer ? answer->provision() : api::Provision();
 }
 
 Result<std::string> find_file_name(Buyer& buyer, const FetchOptions& options) {
@@ -354,7 +355,7 @@ Result<std::string> find_file_name(Buyer& buyer, const FetchOptions& options) {
         : load_edition(buyer, asset, options.edition).value_or(Edition());
     std::string name = edition.record.name();
     if (name.empty()) {
-        name = load_open_file(buyer, asset, options.edition).value_or(api::OpenFileAnswer()).name();
+        name = find_provision_of(buyer, asset).file_name();
     }
     name = safe_file_name(name);
     name.erase(0, name.find_first_not_of(".-"));

@@ -47,8 +47,10 @@ FetchReport fetch(Buyer& buyer, const FetchOptions& options, FetchListener& list
 bool lacks_licence(Code code);
 // Fails as a fetch of the asset would if the user has no right to it at all.
 Status check_right_to_download(Buyer& buyer, const std::string& asset);
-// The public, unlike an owner, does not get an edition that was corrected.
-bool is_open_file_gone(Buyer& buyer, const std::string& asset, std::uint32_t edition);
+// Whether the provider has corrected or withdrawn an edition that nobody paid for.
+bool is_taken_back(Code code);
+// Empty if the asset is not provided to this reader, or if the node does not say.
+api::Provision find_provision_of(Buyer& buyer, const std::string& asset);
 // The name under which a fetch saves the file unless it is given one. It has no folder and does not begin with a dot.
 Result<std::string> find_file_name(Buyer& buyer, const FetchOptions& options);
 // The asset of an order, a grant or a listing. Anything else is taken for an asset's code.

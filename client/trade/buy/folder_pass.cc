@@ -113,9 +113,7 @@ class FolderPass {
     // The licence that includes the edition, or the asset for an owner and the open channel. Empty if there is none.
     Result<std::string> find_entitlement(const Edition& edition, bool& is_paused) {
         if (grants_.empty()) {
-            const bool is_gone = edition.record.withdrawn_ms() != 0 ||
-                                 (edition.record.replaced_ms() != 0 && is_open_file_gone(buyer_, asset_, edition.number()));
-            return is_gone ? std::string() : asset_;
+            return edition.record.withdrawn_ms() == 0 ? asset_ : std::string();
         }
         for (const std::string& grant : grants_) {
             SANQUAN_TRY_ASSIGN(const Edition asked,
@@ -152,6 +150,10 @@ class FolderPass {
         one.out = folder_.file_of(edition);
         one.edition = number;
         if (const Status fetched = fetch(buyer_, one, listener_).outcome; !fetched) {
+            if (is_taken_back(fetched.error().code)) {
+ state_.retry.remove(number);
+ return {};
+}
             const Error error{fetched.error().code,
                               buyer_.session.say("edition {0}: {1}", "第 {0} 版：{1}", number,
                                                  fetched.error().context)};

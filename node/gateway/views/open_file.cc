@@ -12,7 +12,6 @@
 #include "contracts/core/records.h"
 #include "contracts/gate/hosting.h"
 #include "contracts/policy/provision.h"
-#include "contracts/rights/asset_records.h"
 #include "contracts/rights/editions.h"
 #include "contracts/rights/rights_query.h"
 #include "ledger/model/hosting_keys.h"
@@ -42,29 +41,6 @@ std::string as_path_segment(std::string_view name) {
     return encoded;
 }
 
-std::uint32_t newest_open_edition(const ReadView& view, const std::string& code) {
-    const std::uint32_t number =
-        contracts::is_live_data(view, code)
-            ? contracts::newest_on_sale(view, code)
-            : contracts::edition_with(view, code, contracts::peek_asset(view, code)->content());
-    return number == 0 ? contracts::edition_count(view, code) : number;
-}
-
-// The largest owner may have left the delivery to another owner.
-std::string find_open_server(const ReadView& view, const contracts::Context& now,
-                             const std::string& code) {
-    std::string largest = contracts::questions::terms_of_open_channel(view, code).seller;
-    const auto asset = contracts::peek_asset(view, code);
-    if (!contracts::service_for(view, now, largest, code)) {
-        for (const auto& owner : asset->owners()) {
-            if (contracts::service_for(view, now, owner.organisation(), code)) {
-                return owner.organisation();
-            }
-        }
-    }
-    return largest;
-}
-
 // People publish the address of whatever page they have open.
 std::string origin_of_portal(const std::string& portal) {
     return portal.substr(0, portal.find_first_of("/?#", std::string_view("https://").size()));
@@ -76,30 +52,36 @@ OpenFileFacts find_open_file(const ReadView& view, const contracts::BlockContext
                              const std::string& code, std::uint32_t edition) {
     const contracts::Context now = contracts::question_context(block);
     OpenFileFacts file;
+    const auto provision = contracts::find_provision(view, now, code);
+    contracts::AccessQuestion question;
+    question.asset = code;
+    question.edition = contracts::kNewestEdition;
     if (!contracts::is_open_data(view, now, code)) {
-        return file;
+        const Code refusal = contracts::decide_access(view, block, question).code;
+        return {refusal, refusal == Code::kProvisionEnded};
     }
-    file.newest = newest_open_edition(view, code);
-    file.edition = edition == 0 ? file.newest : edition;
+    file.seller = question.asker = provision ? provision->provider : contracts::questions::terms_of_open_channel(view, code).seller;
+    const contracts::Access newest = contracts::decide_access(view, block, question);
+    file.newest = newest.terms ? newest.terms->edition : 0;
+    file.edition = question.edition = edition == 0 ? file.newest : edition;
     const auto record = contracts::find_edition(view, code, file.edition);
     if (!record) {
         return {edition == 0 ? Code::kAccessNoContent : Code::kEditionUnknown};
     }
-    file.seller = find_open_server(view, now, code);
     file.fingerprint = record->content();
     file.size = record->size();
-    const std::string provided;
+    const std::string provided = provision ? provision->file : "";
     const std::string lasting = harmless_file_name(provided.empty() ? record->name() : provided, code);
     const std::string own = record->name().empty() ? lasting : harmless_file_name(record->name(), code);
     file.name = edition == 0 ? lasting : own;
     file.path = fmt::format("/open/{}/{}", code, as_path_segment(lasting));
     file.edition_path = fmt::format("/open/{}/editions/{}/{}", code, file.edition, as_path_segment(own));
-    contracts::AccessQuestion question;
-    question.asker = file.seller;
-    question.asset = code;
-    question.edition = file.edition;
+    file.code = edition == 0 ? newest.code : contracts::decide_access(view, block, question).code;
+    // Before rules version 6, the ledger only says that such an edition is not included.
     file.is_gone = record->withdrawn_ms() != 0 || record->replaced_ms() != 0;
-    file.code = file.is_gone ? Code::kOpenFileGone : contracts::decide_access(view, block, question).code;
+    if (file.is_gone) {
+        file.code = record->replaced_ms() != 0 ? Code::kEditionReplaced : Code::kEditionWithdrawn;
+    }
     return file;
 }
 

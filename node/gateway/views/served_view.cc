@@ -7,6 +7,7 @@
 #include "contracts/core/records.h"
 #include "contracts/market/orders/holding.h"
 #include "contracts/money/meter_records.h"
+#include "contracts/policy/provision.h"
 #include "contracts/rights/asset_records.h"
 #include "contracts/rights/asset_rules.h"
 #include "contracts/rights/editions.h"
@@ -45,6 +46,12 @@ bool owes_sold_files(const ReadView& view, TimeMs now, const std::string& seller
            (listings.empty() || std::ranges::any_of(listings, sells_files)) &&
            (contracts::share_of(*contracts::peek_asset(view, code), seller) > 0 ||
             contracts::exists(view, keys::right(code, seller)));
+}
+
+// Its server then reports a missing file, so that the dataset no longer counts as obtainable.
+bool owes_provided_files(const ReadView& view, const contracts::BlockContext& block, const std::string& seller, const std::string& code) {
+    const auto provision = contracts::find_provision(view, contracts::question_context(block), code);
+    return provision && provision->in_force && provision->provider == seller;
 }
 
 // What a new order would be delivered.
@@ -86,7 +93,7 @@ json::object served_asset_json(const StateSnapshot& state, const contracts::Bloc
     json::object shown{
         {"asset", code},
         {"listed", is_listed},
-        {"owed", is_listed || owes_sold_files(*state.view, block.time, seller, code, listings)},
+        {"owed", is_listed || owes_sold_files(*state.view, block.time, seller, code, listings) || owes_provided_files(*state.view, block, seller, code)},
         {"sold", grants && (grants->usage_until_ms() != 0 || grants->sold_until_ms() != 0 ||
                             grants->open_deliveries() != 0)}};
     if (listings.empty()) {
