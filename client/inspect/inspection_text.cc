@@ -99,8 +99,10 @@ std::string summary_text(const Language& language, const Inspection& inspection)
     };
     const bool has_notes =
         !inspection.columns.empty() && inspection.columns.back().name == kNotesColumn;
-    add(counted_noun(language, inspection.columns.size() - (has_notes ? 1 : 0),
-                     {"column", "columns", "列"}));
+    // A signed inspection may list none.
+    if (const auto width = inspection.columns.size() - (has_notes ? 1 : 0); width > 0) {
+        add(counted_noun(language, width, {"column", "columns", "列"}));
+    }
     if (!inspection.sheets.empty()) {
         add(counted_noun(language, inspection.sheets.size(), {"table", "tables", "张表"}));
     }

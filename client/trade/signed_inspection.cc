@@ -9,6 +9,7 @@
 #include "client/api/answers.h"
 #include "client/inspect/differences.h"
 #include "client/inspect/inspection_text.h"
+#include "client/inspect/table_names.h"
 #include "client/lib/ledger_client.h"
 #include "client/support/visible.h"
 #include "ledger/base/text.h"
@@ -75,9 +76,11 @@ boost::json::array packed_columns(const std::vector<inspect::Column>& columns) {
 Result<std::vector<std::string>> fitted_details(boost::json::object details,
                                                 std::vector<inspect::Column> columns,
                                                 std::vector<inspect::SheetRows> sheets,
-                                                bool may_omit) {
-    const std::size_t width = columns.size();
+                                                std::size_t width, bool may_omit) {
     for (bool is_described = true;; is_described = false) {
+        if (columns.size() < width) {
+            details["omitted_columns"] = width - columns.size();
+        }
         auto& packed = details["sheets"].emplace_array();
         for (const inspect::SheetRows& sheet : sheets) {
             packed.emplace_back(boost::json::array{sheet.name, sheet.rows});
@@ -105,7 +108,6 @@ Result<std::vector<std::string>> fitted_details(boost::json::object details,
         std::erase_if(sheets, [&](const inspect::SheetRows& sheet) {
             return std::ranges::count(columns, sheet.name, &inspect::Column::sheet) == 0;
         });
-        details["omitted_columns"] = width - kept;
     }
 }
 
@@ -227,7 +229,8 @@ Result<FileInspections> load_inspections(Ledger& ledger, const std::string& asse
 
 Result<wire::Operation> make_inspection(const std::string& asset, ByteView file,
                                         const inspect::Inspection& result,
-                                        const Explanations& explanations) {
+                                        const Explanations& explanations, bool is_personal) {
+    const inspect::Inspection listed = is_personal ? inspect::without_table_names(result) : result;
     boost::json::object details{{"version", result.version},
                                 {"skipped_files", result.skipped_files},
                                 {"bytes", result.bytes},
@@ -238,7 +241,12 @@ Result<wire::Operation> make_inspection(const std::string& asset, ByteView file,
     if (!explanations.empty()) {
         auto& reasons = details["explanations"].emplace_object();
         for (const auto& [label, reason] : explanations) {
-            if (!reason.empty()) {
+            // An explanation that is carried over may name a table of an earlier file.
+            const bool is_public =
+                !is_personal ||
+                std::ranges::count(listed.columns, label, &inspect::Column::label) > 0 ||
+                label.find('/') == std::string::npos;
+            if (!reason.empty() && is_public) {
                 reasons[label] = reason;
             }
         }
@@ -247,8 +255,8 @@ Result<wire::Operation> make_inspection(const std::string& asset, ByteView file,
     for (const inspect::Column& column : result.columns) {
         unexplained += explanations.contains(column.label()) ? 0 : column.identifiers;
     }
-    SANQUAN_TRY_ASSIGN(const auto pieces,
-                       fitted_details(details, result.columns, result.sheets, /*may_omit=*/true));
+    SANQUAN_TRY_ASSIGN(const auto pieces, fitted_details(details, listed.columns, listed.sheets,
+                                                         result.columns.size(), /*may_omit=*/true));
     return detailed_statement("data-inspection", asset,
                               {{"file", to_hex(file)},
                                {"rows", std::to_string(result.rows)},
@@ -266,8 +274,8 @@ Result<wire::Operation> make_promise(const std::string& asset,
     }
     boost::json::object details;
     details["note"] = note;
-    SANQUAN_TRY_ASSIGN(const auto pieces,
-                       fitted_details(details, std::move(promised), {}, /*may_omit=*/false));
+    SANQUAN_TRY_ASSIGN(const auto pieces, fitted_details(details, std::move(promised), {},
+                                                         columns.size(), /*may_omit=*/false));
     return detailed_statement("column-promise", asset, {}, pieces);
 }
 

@@ -67,9 +67,10 @@ Result<FileInspections> read_inspections(const boost::json::object& holder);
 
 // The asset must exist, but need not have this file yet. kTooLong if the explanations alone do not fit.
 // An empty reason counts its column as explained, but is not written.
+// Of data that `is_personal`, it names no file or sheet; ask inspect::is_checkable_without_names first.
 Result<wire::Operation> make_inspection(const std::string& asset, ByteView file,
                                         const inspect::Inspection& result,
-                                        const Explanations& explanations);
+                                        const Explanations& explanations, bool is_personal);
 // It takes the place of any earlier promise, and without columns it withdraws that; kTooLong.
 Result<wire::Operation> make_promise(const std::string& asset,
                                      const std::vector<inspect::Column>& columns,

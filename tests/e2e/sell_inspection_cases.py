@@ -59,4 +59,23 @@ def sell_looks_inside(bin_dir: str) -> None:
         expect("the owner signs it later", trade.answer(SELLER, "sell", file, "--asset", sale["asset"])["inspection_signed"])
 
 
-CASES = [sell_looks_inside]
+def names_stay_private(bin_dir: str) -> None:
+    """No node learns the names of the files inside personal data, with or without identifiers in them."""
+    with Trade(bin_dir) as trade:
+        for name, text, is_signed in (("readings", "day,level\n2026-01-01,5.1\n", True),
+                                      ("calls", HEADINGS + "North,13887214509,4\n", False)):
+            folder = trade.home(SELLER) / name
+            folder.mkdir()
+            for person in ("张测一", "李测二"):
+                (folder / f"{person}.csv").write_text(text)
+            words = ("sell", name, "--zip", "--source", "personal", "--updates", "daily", "--promise-columns", *TERMS)
+            first, again = (trade.answer(SELLER, *words) for _ in range(2))
+            expect(f"totals are signed at most once: {first}", (first["inspection_signed"], again["signed"]) == (is_signed, []))
+        made = json.dumps(trade.answer(SELLER, "get", "/v1/statements"), ensure_ascii=False)
+        expect(f"the totals name nobody: {made}", "omitted_columns" in made and "张测一" not in made)
+        node = trade.network.validators[0]
+        node.stop()
+        expect("nor does the node's disk", not any("张测一".encode() in one.read_bytes() for one in node.data.rglob("*") if one.is_file()))
+
+
+CASES = [sell_looks_inside, names_stay_private]

@@ -9,6 +9,7 @@
 #include "client/cli/approve/commands.h"
 #include "client/cli/operations/send_transaction.h"
 #include "client/inspect/inspection_text.h"
+#include "client/inspect/table_names.h"
 #include "client/seller/served_files.h"
 #include "client/support/aliases.h"
 #include "client/support/file_digest.h"
@@ -125,12 +126,14 @@ Status run_desensitise(Context& context, DesensitiseFlags flags) {
     SANQUAN_TRY_ASSIGN(const auto stated, trade::load_inspections(get, flags.asset, step.input()));
     std::vector<wire::Operation> operations;
     if (stated.may_sign && !stated.seller && before.is_inspected()) {
-        SANQUAN_TRY_ASSIGN(operations.emplace_back(),
-                           trade::make_inspection(flags.asset, step.input(), before, {}));
+        SANQUAN_TRY_ASSIGN(
+            operations.emplace_back(),
+            trade::make_inspection(flags.asset, step.input(), before, {}, /*is_personal=*/true));
     }
-    if (stated.may_sign && after.is_inspected()) {
+    if (stated.may_sign && after.is_inspected() && inspect::is_checkable_without_names(after)) {
         SANQUAN_TRY_ASSIGN(operations.emplace_back(),
-                           trade::make_inspection(flags.asset, step.output(), after, explanations));
+                           trade::make_inspection(flags.asset, step.output(), after, explanations,
+                                                  /*is_personal=*/true));
     }
     wire::ProcessAsset& processing = *operations.emplace_back().mutable_process_asset();
     processing.set_asset(flags.asset);

@@ -7,6 +7,7 @@
 #include "client/cli/buy/terminal_buyer.h"
 #include "client/inspect/differences.h"
 #include "client/inspect/inspection_text.h"
+#include "client/inspect/table_names.h"
 #include "client/lib/ledger_client.h"
 #include "client/support/directory.h"
 #include "client/support/visible.h"
@@ -25,6 +26,7 @@ class OfficeInspection final : trade::FetchListener {
         SANQUAN_TRY_ASSIGN(code_, trade::find_asset_of(office_, what));
         const std::string target = "/v1/assets/" + client::percent_encode(code_);
         SANQUAN_TRY_ASSIGN(const auto asset, api::Asset::read(office_.ledger.get(target)));
+        is_personal_ = asset.asset().source_class() == api::SourceClass::kPersonalData;
         Bytes file;
         if (flags_.edition != 0) {
             SANQUAN_TRY_ASSIGN(const auto answer,
@@ -163,8 +165,14 @@ class OfficeInspection final : trade::FetchListener {
                                ? ""
                                : context_.say("Edition {0}: ", "第 {0} 版：", fetched.edition);
         text += inspect::inspection_text(context_, own) + verdict_text(stated, differences);
-        if (stated.may_sign && !flags_.is_unsigned &&
-            (own.is_inspected() || own.identifiers() != 0 || !differences.empty())) {
+        // Buyers would reject the file on this count, which is right only if the seller's is wrong.
+        if (is_personal_ && differences.empty() && !inspect::is_checkable_without_names(own)) {
+            text += context_.say(
+                "Your count is not signed, because it would name the files or sheets inside "
+                "personal data.\n",
+                "本方的统计结果未予签署，以免公开个人数据内含文件或工作表的名称。\n");
+        } else if (stated.may_sign && !flags_.is_unsigned &&
+                   (own.is_inspected() || own.identifiers() != 0 || !differences.empty())) {
             // A server that publishes editions cannot sign, so the seller's last explanations stand.
             const auto& explaining = stated.seller ? stated.seller : stated.latest;
             SANQUAN_TRY_ASSIGN(auto operation, signed_count(fetched.content, own,
@@ -192,12 +200,13 @@ class OfficeInspection final : trade::FetchListener {
                 explained[column.label()] = "";
             }
         }
-        return trade::make_inspection(code_, file, own, explained);
+        return trade::make_inspection(code_, file, own, explained, is_personal_);
     }
 
     Context& context_;
     const InspectAssetFlags& flags_;
     trade::Buyer& office_;
+    bool is_personal_ = false;
     std::string code_;
 };
 

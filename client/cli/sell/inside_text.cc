@@ -4,6 +4,7 @@
 #include <cstddef>
 
 #include "client/inspect/inspection_text.h"
+#include "client/inspect/table_names.h"
 #include "client/support/visible.h"
 #include "client/trade/sell/sale_inspection.h"
 
@@ -21,6 +22,26 @@ std::string column_list(const inspect::Inspection& file) {
         names.append(names.empty() ? "" : ", ").append(visible(column.label()));
     }
     return names;
+}
+
+std::string privacy_note(const Context& context, const trade::Sale& sale) {
+    if (!sale.has_file() || !trade::is_declared_personal(sale)) {
+        return {};
+    }
+    if (!trade::withholds_table_names(sale)) {
+        return context.say(
+            "The file's name and its headings become public, so they must name no person.",
+            "文件名和列名将会公开，其中不得含有个人姓名。");
+    }
+    return inspect::is_checkable_without_names(sale.inside.file)
+               ? context.say(
+                     "The names of the files and sheets inside stay with you, so only totals are "
+                     "signed, and no columns are promised.",
+                     "内含文件和工作表的名称不记入账本，因此只签署总数，不作表结构承诺。")
+               : context.say(
+                     "The names of the files and sheets inside stay with you, so no inspection is "
+                     "signed, and no columns are promised.",
+                     "内含文件和工作表的名称不记入账本，因此不签署检查结果，也不作表结构承诺。");
 }
 
 std::string promise_preview(const Context& context, const trade::SellingParty& party,
@@ -84,6 +105,7 @@ void add_inside_lines(const Context& context, const trade::SellingParty& party,
                                                  visible(reason->second)));
         }
     }
+    lines.emplace_back(context.say("privacy", "隐私保护"), privacy_note(context, sale));
     lines.emplace_back(context.say("promise", "表结构承诺"), promise_preview(context, party, sale));
     if (!inside.misfit.empty()) {
         lines.emplace_back(context.say("warning", "注意"), paint(context, 'y', inside.misfit));
@@ -95,6 +117,9 @@ void add_inside_json(const trade::Sale& sale, boost::json::object& shown) {
     if (sale.has_file()) {
         add_result_json(inside.file, inside.explanations, shown);
         shown["inspection_signed"] = inside.is_signed;
+    }
+    if (trade::withholds_table_names(sale)) {
+        shown["table_names_withheld"] = true;
     }
     if (inside.has_changed_promise) {
         shown["promise_changed"] = true;

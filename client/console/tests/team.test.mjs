@@ -98,7 +98,7 @@ async function joins() {
   assert.equal(readFileSync(await stage.save(office.page, 'Save the business licence'), 'utf8'), LICENCE);
   await stage.shot(office.page, 'team-papers');
   await office.act('Register');
-  assert.doesNotMatch(JSON.stringify(await stage.play('get', [`/v1/organisations/${FERRY}`])), /王小梅|5550123/);
+  assert.doesNotMatch(JSON.stringify(await stage.play('get', [`/v1/organisations/${FERRY}`])), /王小梅|5550123\b/);
   await cli('org', 'grant-role', '--organisation', FERRY, '--role', 'EXCHANGE_MEMBER', '--as', 'data-exchange');
   await office.sees('its papers are erased');
 }

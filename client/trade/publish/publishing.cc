@@ -10,6 +10,7 @@
 #include <utility>
 #include <vector>
 
+#include "client/inspect/table_names.h"
 #include "client/lib/ledger_client.h"
 #include "client/seller/kept_editions.h"
 #include "client/seller/samples.h"
@@ -319,18 +320,26 @@ class PublishRun {
                                                   "该文件与第 {0} 版完全相同。",
                                                   recent_.front().number()));
         }
+        SANQUAN_TRY_ASSIGN(bool is_personal, is_personal_data());
+        is_personal = is_personal || (is_server_ && !file_.served().salt.empty());
         if (known.may_sign && found.is_inspected() &&
+            (!is_personal || inspect::is_checkable_without_names(found)) &&
             (!known.seller || known.seller->explanations != check.explanations)) {
             SANQUAN_TRY_ASSIGN(inspection_, make_inspection(request_.asset, content, check.result,
-                                                            check.explanations));
+                                                            check.explanations, is_personal));
         }
-        return check.change.empty() ? Status() : announce_columns(known, check);
+        const bool withholds_names =
+            is_personal && (inspect::names_tables(found) ||
+                            (expected.earlier && inspect::names_tables(expected.earlier->result)));
+        return check.change.empty() ? Status() : announce_columns(known, check, withholds_names);
     }
 
     // Every program of a subscriber shows the edition's note, also those that know no promise.
-    Status announce_columns(const FileInspections& known, const EditionCheck& check) {
+    Status announce_columns(const FileInspections& known, const EditionCheck& check,
+                            bool withholds_names) {
         const std::string own = request_.note.empty() ? "" : ' ' + request_.note;
-        const bool fits = check.change.size() + own.size() <= limits::kNameBytesMax;
+        const bool fits =
+            !withholds_names && check.change.size() + own.size() <= limits::kNameBytesMax;
         note_.set_note(
             (fits ? check.change : session_.say("The columns have changed.", "表结构已变更。")) +
             own);
@@ -344,10 +353,10 @@ class PublishRun {
                                      "this with their keys",
                                      "只有所有权人或其经营方可以变更承诺；请使用其密钥执行本命令"));
         }
-        SANQUAN_TRY_ASSIGN(
-            promise_,
-            make_promise(request_.asset, renewed_promise(known.promise->columns, check.result),
-                         note_.note()));
+        const auto columns = withholds_names && inspect::names_tables(check.result)
+                                 ? std::vector<inspect::Column>()
+                                 : renewed_promise(known.promise->columns, check.result);
+        SANQUAN_TRY_ASSIGN(promise_, make_promise(request_.asset, columns, note_.note()));
         return {};
     }
 

@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "client/inspect/differences.h"
+#include "client/inspect/table_names.h"
 #include "client/seller/fingerprints.h"
 #include "client/support/quota_trial.h"
 #include "client/support/read_file.h"
@@ -24,18 +25,12 @@ constexpr std::size_t kNotedSchemaBytesMax = 256U << 10U;
 // BOUND: a file gets its other line ends in memory.
 constexpr std::size_t kResavedFileBytesMax = 16U << 20U;
 
-bool is_declared_personal(const Sale& sale) {
-    return sale.way.asset.empty()
-               ? sale.registration.source_class() == wire::PERSONAL_DATA
-               : sale.way.asset.source_class() == api::SourceClass::kPersonalData;
-}
-
 bool sells_table(const Sale& sale) {
     return sale.has_file() && !sale.is_changed && sale.inside.file.is_inspected();
 }
 
 std::vector<inspect::Column> columns_to_promise(const Sale& sale) {
-    if (sale.options.promise_columns.text != "yes") {
+    if (sale.options.promise_columns.text != "yes" || withholds_table_names(sale)) {
         return {};
     }
     auto columns = expected_columns(sale.inside.file);
@@ -95,6 +90,9 @@ bool lacks_signed_inspection(const Sale& sale) {
         return false;
     }
     const auto& earlier = inside.known.seller;
+    if (withholds_table_names(sale)) {
+        return !earlier && inspect::is_checkable_without_names(inside.file);
+    }
     const auto description = &inspect::Column::description;
     return !earlier || earlier->explanations != inside.explanations ||
            !inspect::differences(Language(), earlier->result, inside.file, earlier->omitted_columns)
@@ -139,6 +137,16 @@ std::string asset_with_content(const SellingParty& party, Ledger& ledger, const 
 }
 
 }  // namespace
+
+bool is_declared_personal(const Sale& sale) {
+    return sale.way.asset.empty()
+               ? sale.registration.source_class() == wire::PERSONAL_DATA
+               : sale.way.asset.source_class() == api::SourceClass::kPersonalData;
+}
+
+bool withholds_table_names(const Sale& sale) {
+    return is_declared_personal(sale) && inspect::names_tables(sale.inside.file);
+}
 
 Status read_inspection_choices(const Session& session, const SellingParty& party, Sale& sale) {
     SaleOptions& options = sale.options;
@@ -232,6 +240,7 @@ Status read_inspections_of_sale(const Session& session, const SellingParty& part
 bool could_promise_columns(const SellingParty& party, const Sale& sale) {
     return party.has_rules_5 && !sale.failure && is_series(sale) && !sale.series.is_live &&
            sells_table(sale) && !sale.options.promise_columns.is_set &&
+           !withholds_table_names(sale) &&
            make_promise(sale.file.asset, expected_columns(sale.inside.file));
 }
 
@@ -241,7 +250,8 @@ bool will_change_promise(const Sale& sale) {
     // A remembered choice goes only with the first inspection. Otherwise it would undo what `publish` has changed since.
     const bool is_first = option.text == "yes" && !known.latest && !known.promise &&
                           sells_table(sale) && !sale.inside.stays_unsigned;
-    if (sale.inside.has_changed_promise || (!option.is_stated && !is_first)) {
+    if (sale.inside.has_changed_promise || (!option.is_stated && !is_first) ||
+        (option.text == "yes" && withholds_table_names(sale))) {
         return false;
     }
     return columns_to_promise(sale) != known.promise.value_or(ColumnPromise()).columns;
@@ -259,9 +269,9 @@ Status add_inspection_moves(const Sale& sale, SaleMoves& moves) {
     }
     if (lacks_signed_inspection(sale)) {
         moves.steps.emplace_back("inspection");
-        SANQUAN_TRY_ASSIGN(
-            moves.operations.emplace_back(),
-            make_inspection(sale.file.asset, sale.fingerprint, inside.file, inside.explanations));
+        SANQUAN_TRY_ASSIGN(moves.operations.emplace_back(),
+                           make_inspection(sale.file.asset, sale.fingerprint, inside.file,
+                                           inside.explanations, is_declared_personal(sale)));
     }
     return {};
 }

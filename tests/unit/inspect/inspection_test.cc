@@ -4,8 +4,10 @@
 #include <boost/json/parse.hpp>
 #include <boost/json/serialize.hpp>
 
+#include "client/inspect/differences.h"
 #include "client/inspect/inspection_text.h"
 #include "client/inspect/scan/table_counts.h"
+#include "client/inspect/table_names.h"
 #include "client/support/answer.h"
 #include "client/support/base64.h"
 #include "client/support/read_file.h"
@@ -39,6 +41,22 @@ TEST_CASE("each shared input gives its inspection, which survives JSON") {
         INFO(member_text(input, "name") + ": " + json);
         CHECK(has_expected_members(to_json(result), input.at("expect")));
         CHECK((*inspection_from_json(boost::json::parse(json)) == result));
+    }
+}
+
+TEST_CASE("a result without its tables' names is checkable exactly if a buyer accepts it") {
+    Inspection file = inspect_bytes("day,level,phone\n1,2,3\n");
+    CHECK((without_table_names(file) == file));
+    file.sheets = {{"张测一.csv", 1}, {"李测二.csv", 1}};
+    file.columns.at(0).sheet = "张测一.csv";
+    file.columns.at(1).sheet = file.columns.at(2).sheet = "李测二.csv";
+    for (const unsigned identifiers : {0U, 1U}) {
+        file.columns.at(2).identifiers = identifiers;
+        const Inspection listed = without_table_names(file);
+        CHECK(boost::json::serialize(to_json(listed)).find("测") == std::string::npos);
+        CHECK(listed.identifiers() == identifiers);
+        CHECK(is_checkable_without_names(file) == (identifiers == 0));
+        CHECK(differences({}, listed, file, 3 - identifiers).empty() == (identifiers == 0));
     }
 }
 

@@ -78,6 +78,7 @@ export async function loadEditionCheck({ code, asset }: api.Asset, isLive: boole
     return latest ? since(latest, result) : [];
   }
   const chosen = new ChosenFile({
+    isPersonal: () => asset.source_class === 'PERSONAL_DATA',
     isDeclared: (_, column) =>
       asset.source_class === 'PERSONAL_DATA' &&
       !asset.desensitised &&
@@ -105,7 +106,13 @@ export async function loadEditionCheck({ code, asset }: api.Asset, isLive: boole
     operations: (answers: Answers) => [
       ...(maySign ? chosen.operations(code, answers) : []),
       ...(promise && answers.change && chosen.result
-        ? [promiseOperation(code, renewedColumns(promise.columns, chosen.result), answers.change)]
+        ? [
+            promiseOperation(
+              code,
+              chosen.hasPrivateNames(answers) ? [] : renewedColumns(promise.columns, chosen.result),
+              answers.change,
+            ),
+          ]
         : []),
     ],
   };

@@ -23,6 +23,7 @@ function inspectionForm({ file: registered, seller, latest }: api.FileInspection
   const contradictions = (result?: Inspection) =>
     isOffice && seller && result ? provenDifferences(seller, result) : [];
   const chosen = new ChosenFile({
+    isPersonal: () => asset.source_class === 'PERSONAL_DATA',
     isDeclared: () => isOffice || (asset.source_class === 'PERSONAL_DATA' && !asset.desensitised),
     advice: () =>
       t(
@@ -43,6 +44,13 @@ function inspectionForm({ file: registered, seller, latest }: api.FileInspection
     async prepare(answers) {
       await chosen.requireExplained(answers);
       if (chosen.result?.inspected === false) throw new Error(notInspectedText(chosen.result));
+      if (chosen.hasPrivateNames(answers))
+        throw new Error(
+          t(
+            '在此签署会公开个人数据内含文件或工作表的名称。请改用命令行，它不会记录这些名称。',
+            'Signing here would publish the names of the files or sheets inside personal data. Use the command line, which leaves them out.',
+          ),
+        );
     },
     operations: (answers) =>
       chosen.operations(

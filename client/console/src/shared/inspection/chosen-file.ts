@@ -11,6 +11,7 @@ const EXPLANATION_LETTERS_MAX = 120;
 const questionOf = (column: Column) => `explain-${encodeURIComponent(labelOf(column))}`;
 
 interface Circumstances {
+  isPersonal(answers: Answers): boolean;
   /** The column's identifiers need no explanation, as in data that is declared personal. */
   isDeclared(answers: Answers, column: Column): boolean;
   /** What else the reader can do about them. */
@@ -69,9 +70,13 @@ export class ChosenFile {
     return { ...this.#carried(), ...Object.fromEntries(given.filter(([, reason]) => reason)) };
   }
 
+  /** The files and sheets inside personal data are often named after people, and every column's label holds such a name. */
+  hasPrivateNames = (answers: Answers): boolean =>
+    this.circumstances.isPersonal(answers) && Boolean(this.result?.columns.some(({ sheet }) => sheet));
+
   /** What there is to sign, given the answers `content` and `promise`. */
   operations(asset: string, answers: Answers, office?: { contradicts: boolean }) {
-    if (!hasRules5() || !this.result?.inspected) return [];
+    if (!hasRules5() || !this.result?.inspected || this.hasPrivateNames(answers)) return [];
     return [
       inspectionOperation(asset, answers.content, this.result, this.explanations(answers), office),
       ...(answers.promise === 'yes' ? [promiseOperation(asset, this.result.columns)] : []),
@@ -92,7 +97,8 @@ export class ChosenFile {
         '不符合承诺的版次会被拦下。贵方可变更承诺，订阅方会得知。',
         'An edition that breaks the promise is held back. You can change it, and subscribers are told.',
       ),
-      asked: (answers) => hasRules5() && this.result?.inspected !== false && applies(answers),
+      asked: (answers) =>
+        hasRules5() && this.result?.inspected !== false && !this.hasPrivateNames(answers) && applies(answers),
     };
   }
 

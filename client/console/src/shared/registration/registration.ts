@@ -21,6 +21,7 @@ export type Registrant = Awaited<ReturnType<typeof loadRegistrant>>;
 
 export const makeChosenFile = () =>
   new ChosenFile({
+    isPersonal: ({ source_class }) => source_class === 'PERSONAL_DATA',
     isDeclared: ({ source_class }) => source_class === 'PERSONAL_DATA',
     advice: () =>
       t(
