@@ -4,7 +4,7 @@
 # Tests with real processes leave the cores idle for much of their time. All further builds therefore run beside them,
 # one at a time and at a low priority.
 
-releases=(1e4ed69 dc14a9b 0985a185 83ee3b56)
+releases=(1e4ed69 dc14a9b 0985a185 83ee3b56 a6ea7f9c)
 tests_that_build='^install_(fetched_and_built|reproduced)$'
 builder_log=build/long/builder.log
 built=build/long/built

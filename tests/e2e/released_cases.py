@@ -22,10 +22,11 @@ from upgrade_cases import (
     wait_until_connected,
 )
 
-RULES_OF_RELEASE = {"1e4ed69": 1, "dc14a9b": 2, "0985a185": 3, "83ee3b56": 4}  # the newest rules version that each knows
+RULES_OF_RELEASE = {"1e4ed69": 1, "dc14a9b": 2, "0985a185": 3, "83ee3b56": 4, "a6ea7f9c": 5}  # the newest rules that each knows
 # What a release that knows these rules says of data, and of blocks, under the next ones.
-REFUSAL_OF_RULES = {1: "another version", 2: "needs a newer program", 3: "needs a newer program", 4: "needs a newer program"}
-STOP_OF_RULES = {1: "UNKNOWN_FIELD", 2: "RULES_UNKNOWN", 3: "RULES_UNKNOWN", 4: "RULES_UNKNOWN"}
+REFUSAL_OF_RULES = {1: "another version", 2: "needs a newer program", 3: "needs a newer program", 4: "needs a newer program",
+                    5: "needs a newer program"}
+STOP_OF_RULES = {1: "UNKNOWN_FIELD", 2: "RULES_UNKNOWN", 3: "RULES_UNKNOWN", 4: "RULES_UNKNOWN", 5: "RULES_UNKNOWN"}
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 
 

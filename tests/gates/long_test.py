@@ -21,7 +21,7 @@ case $call in
 esac
 """
 PARTS = {"all": "-LE long|bench", "long-tests": "-L long", "release-1e4ed69": "1e4ed69 /", "release-dc14a9b": "dc14a9b /",
-         "release-0985a185": "0985a185 /", "release-83ee3b56": "83ee3b56 /",
+         "release-0985a185": "0985a185 /", "release-83ee3b56": "83ee3b56 /", "release-a6ea7f9c": "a6ea7f9c /",
          "arm64": "-L released", "fuzz": "-L fuzz", "rebuilds": "-R ^install_"}
 
 

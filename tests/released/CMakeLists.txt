@@ -1,7 +1,7 @@
 find_package(Python3 3.11 REQUIRED COMPONENTS Interpreter)
 
 sanquan_test(released_stories SOURCES stories_test.cc DEPENDS sanquan_contracts LABELS released)
-foreach(release 1e4ed69 dc14a9b 0985a185 83ee3b56)
+foreach(release 1e4ed69 dc14a9b 0985a185 83ee3b56 a6ea7f9c)
   set(stories ${CMAKE_CURRENT_SOURCE_DIR}/${release}/stories.txt.xz)
   add_custom_command(OUTPUT ${release}.txt COMMAND xz -dc ${stories} > ${release}.txt DEPENDS ${stories})
   target_sources(released_stories_test PRIVATE ${CMAKE_CURRENT_BINARY_DIR}/${release}.txt)
@@ -17,7 +17,9 @@ else() # these preload a library of this machine into running programs
                                          ${CMAKE_RUNTIME_OUTPUT_DIRECTORY})
   add_test(NAME released_services COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/services_test.py
                                           ${CMAKE_RUNTIME_OUTPUT_DIRECTORY})
-  set_tests_properties(released_folders released_services PROPERTIES LABELS "released;e2e" TIMEOUT 180)
+  add_test(NAME released_papers COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/papers_test.py
+                                        ${CMAKE_RUNTIME_OUTPUT_DIRECTORY})
+  set_tests_properties(released_folders released_services released_papers PROPERTIES LABELS "released;e2e" TIMEOUT 180)
 endif()
 
 add_custom_target(released_programs)

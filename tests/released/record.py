@@ -56,6 +56,7 @@ RECIPES = {
         {"upgraded": "subscription_ledger"},
         folders=("open_services",)),
 }
+RECIPES["a6ea7f9c"] = Recipe(RECIPES["83ee3b56"].units, [], {"upgraded": "kept_papers"}, folders=("kept_papers",))
 
 
 def build_recorder(release, out, work):

@@ -165,5 +165,9 @@ TEST_CASE("Rules version 4 repeats every result of release 83ee3b56", "[released
     replay("83ee3b56.txt", 4, 24868);
 }
 
+TEST_CASE("Rules version 5 repeats every result of release a6ea7f9c", "[released]") {
+    replay("a6ea7f9c.txt", 5, 28040);
+}
+
 }  // namespace
 }  // namespace sanquan::contracts
