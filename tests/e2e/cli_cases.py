@@ -441,7 +441,7 @@ def start_script(bin_dir):
     """start.sh and stop.sh work without `sanquan` in the PATH; a folder that holds no network is refused."""
     with audited_network(bin_dir) as network:
         for script, running in (("start.sh", 2), ("stop.sh", 0)):
-            done = subprocess.run([str(network.root / script)], env={"PATH": "/usr/bin:/bin"}, capture_output=True,
+            done = subprocess.run([str(network.root / script)], env={**os.environ, "PATH": "/usr/bin:/bin"}, capture_output=True,
                                   text=True, timeout=120, check=False)
             expect(f"{script}: {done.stdout}{done.stderr}", done.returncode == 0)
             answer = json.loads(network.cli("--json", "network", "status", "--dir", str(network.root), check=False,

@@ -7,11 +7,17 @@ import os
 import pathlib
 import tempfile
 from collections.abc import Callable, Iterator
+from datetime import UTC, datetime
 from unittest import mock
 
 from network import expect
 
 HOUR = 3600
+
+
+def hours_since(day: str) -> int:
+    """Since the morning of that day in China. A story that depends on the calendar begins on a fixed day."""
+    return int((datetime.now(UTC) - datetime.fromisoformat(f"{day}T10:00+08:00")).total_seconds() // HOUR)
 
 
 @contextlib.contextmanager

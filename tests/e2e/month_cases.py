@@ -3,9 +3,9 @@
 import json
 import pathlib
 import subprocess
-from datetime import UTC, date, datetime, timedelta
+from datetime import UTC, date, datetime
 
-from fast_clock import fast_clock
+from fast_clock import fast_clock, hours_since
 from network import expect
 from trade_fixture import BUYER, SELLER, Json, Trade
 
@@ -118,10 +118,8 @@ def save_year(trade: Trade, month: str) -> None:
 
 def month_end(bin_dir: str) -> None:
     """A month's workbook leads from the opening to the proven closing balance, and from each sale to its invoice."""
-    now = datetime.now(UTC)
-    start = (now - timedelta(days=100)).replace(day=27)
-    month = f"{start + timedelta(days=8):%Y-%m}"
-    with fast_clock(bin_dir, 24 * (now - start).days) as advance, Trade(bin_dir) as trade:
+    month = "2026-10"  # not December: a year's report knows no disclosure of the next January
+    with fast_clock(bin_dir, hours_since("2026-09-27")) as advance, Trade(bin_dir) as trade:
         advance(8 * DAY)
         sell_twice(trade)
         advance(45 * DAY)
@@ -147,10 +145,8 @@ def month_end(bin_dir: str) -> None:
 
 def smaller_invoice(bin_dir: str) -> None:
     """A smaller invoice accounts for a partial refund, whichever months are shown, and no other invoice does."""
-    now = datetime.now(UTC)
-    start = (now - timedelta(days=100)).replace(day=10)
-    months = [f"{start + timedelta(days=days):%Y-%m}" for days in (0, 30)]
-    with fast_clock(bin_dir, 24 * (now - start).days) as advance, Trade(bin_dir) as trade:
+    months = ["2026-09", "2026-10"]
+    with fast_clock(bin_dir, hours_since("2026-09-10")) as advance, Trade(bin_dir) as trade:
         (trade.home(SELLER) / "rain.csv").write_text("Monday,12 mm\n")
         sale = trade.sell("rain.csv", "--vat", "6%")
         trade.serve()

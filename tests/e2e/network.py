@@ -106,6 +106,8 @@ class Node:
         return host, int(port)
 
     def start(self, *, env=None, flags=(), under=()):
+        if env and "LD_PRELOAD" in env:  # keep the clock of scripts/on_date.sh
+            env = {**env, "LD_PRELOAD": f"{env['LD_PRELOAD']} {os.environ.get('LD_PRELOAD', '')}"}
         with open(self.log_file, "ab") as log:
             self.process = subprocess.Popen(
                 [*under, str(self.program), "--config", str(self.config_file), *flags],

@@ -6,7 +6,7 @@ import pathlib
 import shutil
 import subprocess
 
-from fast_clock import HOUR, fast_clock
+from fast_clock import HOUR, fast_clock, hours_since
 from network import expect, wait_for
 from ports import free_ports
 from serving import Service
@@ -93,7 +93,7 @@ def publishes_from_a_server(series: Series) -> Service:
 
 def publish_and_serve(bin_dir: str) -> None:
     """A subscriber gets every edition of an overwritten file. A missing one is marked, a stopped one is deleted, and a month is paid."""
-    with fast_clock(bin_dir, hours=32 * 24) as advance, Trade(bin_dir) as trade:
+    with fast_clock(bin_dir, hours_since("2026-11-29")) as advance, Trade(bin_dir) as trade:
         series, service = Series(trade), trade.serve("--address", f"127.0.0.1:{free_ports(1)[0]}")
         trade.run(BUYER, "buy", series.listing, "-o", "first.csv")
         # This one will be stopped. It has a period of its own, because further files for that period wait for the office.

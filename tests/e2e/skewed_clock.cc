@@ -1,6 +1,7 @@
 // Preloaded into a node: shifts what time it is by SKEW_SECONDS and leaves the monotonic clock alone.
 // If SKEW_WHILE names a file, removing that file corrects the clock.
 // If SKEW_FILE names one, its size adds so many seconds: a test moves many clocks at once by resizing it.
+// SKEW_ALL_SECONDS adds to both, and to the times of files: scripts/on_date.sh moves whole tests with it.
 //
 // libfaketime does not start beside jemalloc, which asks for the time while it is
 // being set up; this calls the kernel and needs nothing set up.
@@ -11,8 +12,10 @@
 #include <unistd.h>
 
 #include <cerrno>
+#include <chrono>
 #include <cstdlib>
 #include <ctime>
+#include <filesystem>
 
 namespace {
 
@@ -39,14 +42,40 @@ long skew_seconds() {
     return text == nullptr || is_corrected() ? 0 : std::strtol(text, nullptr, 10);
 }
 
+long all_seconds() {
+    const char* text = std::getenv("SKEW_ALL_SECONDS");
+    return text == nullptr ? 0 : std::strtol(text, nullptr, 10);
+}
+
 }  // namespace
+
+// The kernel dates files by the true clock, so a new file would look weeks old. The product asks
+// for a file's age only through these two, while build tools and git must see the true times.
+std::filesystem::file_time_type std::filesystem::last_write_time(const path& file,
+                                                                 error_code& error) noexcept {
+    struct stat found{};
+    error.assign(::stat(file.c_str(), &found) == 0 ? 0 : errno, generic_category());
+    const chrono::sys_seconds whole{chrono::seconds(found.st_mtim.tv_sec + all_seconds())};
+    return error ? file_time_type::min()
+                 : chrono::file_clock::from_sys(whole + chrono::nanoseconds(found.st_mtim.tv_nsec));
+}
+
+void std::filesystem::last_write_time(const path& file, file_time_type time,
+                                      error_code& error) noexcept {
+    const auto exact = chrono::file_clock::to_sys(time).time_since_epoch();
+    const auto whole = chrono::floor<chrono::seconds>(exact);
+    const timespec times[] = {{0, UTIME_OMIT},
+                              {whole.count() - all_seconds(), (exact - whole).count()}};
+    error.assign(::utimensat(AT_FDCWD, file.c_str(), times, 0) == 0 ? 0 : errno,
+                 generic_category());
+}
 
 extern "C" {
 
 int clock_gettime(clockid_t clock, timespec* time) noexcept {
     const long result = ::syscall(SYS_clock_gettime, clock, time);
     if (result == 0 && (clock == CLOCK_REALTIME || clock == CLOCK_REALTIME_COARSE)) {
-        time->tv_sec += skew_seconds() + added_seconds();
+        time->tv_sec += skew_seconds() + added_seconds() + all_seconds();
     }
     return static_cast<int>(result);
 }

@@ -13,7 +13,7 @@ import random
 from collections.abc import Callable
 
 from deal_cases import agrees_with_statements
-from fast_clock import HOUR, fast_clock
+from fast_clock import HOUR, fast_clock, hours_since
 from network import LONG, Failure, expect
 from simulated_bank import days_ago
 from trade_fixture import BUYER, SELLER, Trade
@@ -256,7 +256,7 @@ class Year:
 
 def play_year(bin_dir: str, seed: int) -> set[str]:
     """The kinds of advice that the players followed."""
-    with fast_clock(bin_dir, hours=ALL_DAYS * 24) as advance, Trade(bin_dir) as trade:
+    with fast_clock(bin_dir, hours=hours_since("2026-12-31") + ALL_DAYS * 24) as advance, Trade(bin_dir) as trade:
         year = Year(trade, seed)
         try:
             year.play(advance)

@@ -8,6 +8,7 @@
 #include "ledger/model/asset_code.h"
 #include "ledger/model/block.h"
 #include "tests/support/catch.h"
+#include "tests/support/mentions.h"
 #include "tests/unit/gateway/test_server.h"
 
 namespace sanquan::node {
@@ -35,7 +36,7 @@ TEST_CASE("a member submits, looks up and proves; a stranger sees codes only", "
     const auto anonymous = client.get(target);
     REQUIRE(anonymous);
     CHECK_FALSE(anonymous->contains("transaction"));
-    CHECK(boost::json::serialize(*anonymous).find("4242") == std::string::npos);
+    CHECK_FALSE(sanquan::testing::mentions(boost::json::serialize(*anonymous), "4242"));
     CHECK(client.get(target + "?proof=1").error().code == Code::kAuthenticationRequired);
 
     client.authenticate_with(&other);

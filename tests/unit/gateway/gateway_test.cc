@@ -24,6 +24,7 @@
 #include "node/net/address_count.h"
 #include "node/net/handler_loop.h"
 #include "tests/support/catch.h"
+#include "tests/support/mentions.h"
 #include "tests/unit/gateway/test_server.h"
 
 namespace sanquan::node {
@@ -228,7 +229,7 @@ TEST_CASE("events begin after the cursor and name codes, not amounts", "[gateway
     CHECK(events[0].type == "block");
     CHECK(events[0].id == "1");
     CHECK(boost::json::serialize(events[0].data).find("money.issue") != std::string::npos);
-    CHECK(boost::json::serialize(events[0].data).find("4242") == std::string::npos);
+    CHECK_FALSE(sanquan::testing::mentions(boost::json::serialize(events[0].data), "4242"));
 }
 
 std::string post_request(const std::string& target, const std::string& body) {

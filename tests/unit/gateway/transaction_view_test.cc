@@ -9,6 +9,7 @@
 #include "ledger/codec/state_asset.pb.h"
 #include "ledger/model/asset_code.h"
 #include "tests/support/catch.h"
+#include "tests/support/mentions.h"
 #include "tests/unit/gateway/test_server.h"
 
 namespace sanquan::node {
@@ -83,7 +84,7 @@ struct Batch {
 };
 
 bool says(const boost::json::object& object, const std::string& text) {
-    return boost::json::serialize(object).find(text) != std::string::npos;
+    return sanquan::testing::mentions(boost::json::serialize(object), text);
 }
 
 TEST_CASE("each viewer sees its own operations of a batch, at their places", "[gateway]") {

@@ -13,6 +13,7 @@
 #include "client/support/http/loopback.h"
 #include "client/support/http/plain_server.h"
 #include "ledger/base/limits.h"
+#include "tests/support/free_port.h"
 
 namespace sanquan {
 namespace {
@@ -90,7 +91,7 @@ TEST_CASE("a connection beyond the limit waits until another ends", "[http]") {
 }
 
 TEST_CASE("the plain server answers, and ends while a client is connected", "[http]") {
-    const std::uint16_t port = free_ports("127.0.0.1", 1).value().front();
+    const std::uint16_t port = sanquan::testing::free_port();
     Curl curl;
     const auto server = start_plain_server({"127.0.0.1", port}, [](const ServerRequest& request) {
         return ServerResponse{.text = request.target};
