@@ -24,7 +24,7 @@ sanquan_library(subcommand SOURCES shell/subcommand.cc PRIVATE_DEPENDS CLI11::CL
 sanquan_library(
   cli
   FOLDERS shell+policy+bench+mirror+books+bank+health queries+operations+operations/table+desk founding+processes+proofs+network+watch+import+console+backup
-          sell+serve+approve+buy+inspect+call+.
+          sell+provide+serve+approve+buy+inspect+call+.
   EXCEPT main.cc shell/subcommand.cc
   SOURCES ${CMAKE_CURRENT_BINARY_DIR}/build_id.cc ${CMAKE_CURRENT_BINARY_DIR}/embedded_codes.cc
   DEPENDS sanquan_support sanquan_seller sanquan_sealing sanquan_trade sanquan_bank sanquan_services sanquan_fact_money sanquan_import sanquan_subcommand fmt::fmt

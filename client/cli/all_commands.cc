@@ -16,6 +16,7 @@
 #include "client/cli/operations/commands.h"
 #include "client/cli/policy/commands.h"
 #include "client/cli/proofs/commands.h"
+#include "client/cli/provide/commands.h"
 #include "client/cli/queries/commands.h"
 #include "client/cli/sell/publish_command.h"
 #include "client/cli/sell/sell_command.h"
@@ -35,6 +36,7 @@ void add_all_commands(Subcommand& app, Context& context) {
     add_desk_commands(app, context);
     add_trace_command(app, context);
     add_sell_command(app, context);
+    add_provide_command(app, context);
     add_publish_command(app, context);
     add_inspect_command(app, context);
     add_watch_command(app, context);

@@ -42,8 +42,7 @@ std::string step_command(Context& context, const api::SaleStep& step) {
     if (command.empty() || step.state() == api::SaleStepState::kBlocked) {
         return {};
     }
-    return "      " + visible(command + flag_with("as", alias_of(context, first_signer(step)))) +
-           '\n';
+    return "      " + visible(command + step_signer_flag(context, step)) + '\n';
 }
 
 std::string open_step_text(const Context& context, const api::SaleStep& step) {
@@ -87,6 +86,10 @@ Result<std::vector<api::AssetSteps>> load_cases(const Context& context,
 }
 
 }  // namespace
+
+std::string step_signer_flag(Context& context, const api::SaleStep& step) {
+    return flag_with("as", alias_of(context, first_signer(step)));
+}
 
 bool stops_sale(const api::SaleStep& step) {
     return step.state() == api::SaleStepState::kBlocked && step.step() != "serve";

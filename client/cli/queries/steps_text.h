@@ -17,6 +17,9 @@ std::vector<api::SaleStep> open_steps(const api::AssetSteps& way);
 // Whether the step is blocked, and is not merely the delivery, which the owners can make possible.
 bool stops_sale(const api::SaleStep& step);
 
+// " --as ALIAS" of the first organisation that may sign the step, if there is one.
+std::string step_signer_flag(Context& context, const api::SaleStep& step);
+
 // Who must act now or from when, with the command, and then the names of the later steps.
 std::string steps_text(Context& context, const api::AssetSteps& way);
 

@@ -34,6 +34,7 @@ struct PublishFlags {
     std::vector<std::string> not_personal;
     bool yes = false;
     bool no_data = false;
+    bool is_provided = false;  // from the ledger: the data has users instead of buyers
 };
 
 // What a correction of a one-off file means for those who have paid, and for those who would.
@@ -44,17 +45,27 @@ bool agrees_to_correct(const Context& context, trade::Ledger& ledger, const Publ
     const std::string& asset = flags.request.asset;
     const auto customers = trade::load_list(ledger, "/v1/assets/" + asset + "/customers?limit=500",
                                             &api::CustomerPage::customers);
-    std::cerr << context.say(
-        "{0} is not a series, so this file replaces its present one. Nobody can order it until the "
-        "secrecy authority has reviewed the change.\n",
-        "{0} "
-        "不是连续更新的系列，本文件将取代其现有文件。保密部门审查通过前，该资产暂停接受订单。\n",
-        asset);
+    std::cerr << (flags.is_provided
+                      ? context.say(
+                            "This file replaces the present one of {0}, and is delivered once the "
+                            "secrecy authority has reviewed it.\nFor regular editions, make it a "
+                            "series first: sanquan provide --asset {0} --updates monthly{1}\n",
+                            "本文件将取代 {0} "
+                            "的现有文件，经保密部门审查后方可下载。\n如需定期发布新版次，请先改为系"
+                            "列：sanquan provide --asset {0} --updates 每月{1}\n",
+                            asset, flag_with("as", flags.as))
+                      : context.say("{0} is not a series, so this file replaces its present one. "
+                                    "Nobody can order it until the "
+                                    "secrecy authority has reviewed the change.\n",
+                                    "{0} "
+                                    "不是连续更新的系列，本文件将取代其现有文件。保密部门审查通过前"
+                                    "，该资产暂停接受订单。\n",
+                                    asset));
     std::cerr << context.say(
         "It is recorded as your own processing under the standard {0} (--standard).\n",
         "此项更正将记录为贵方依据标准 {0} 所作的处理（--standard）。\n",
         visible(flags.request.standard));
-    if (customers && !customers->empty()) {
+    if (!flags.is_provided && customers && !customers->empty()) {
         std::cerr << context.say(
             "Customers with a running licence: {0}. They get the correction after the review, at "
             "no charge.\n",
@@ -144,13 +155,13 @@ std::string edition_state_text(Context& context, const PublishFlags& flags,
     }
     return done.edition.awaits().empty()
                ? context.say(
-                     "Buyers get it once the secrecy authority has reviewed the change:\n{0}",
-                     "保密部门审查此项变更后，买方即可获得：\n{0}",
+                     "It is delivered once the secrecy authority has reviewed the change:\n{0}",
+                     "保密部门审查此项变更后即可交付：\n{0}",
                      office_commands(context, wire::SECRECY_AUTHORITY, "sanquan approve " + asset))
                : context.say(
-                     "Buyers get it once the offices have seen it. Their `sanquan waiting` shows "
+                     "It is delivered once the offices have seen it. Their `sanquan waiting` shows "
                      "it.\n",
-                     "主管部门审查通过后，买方即可获得。该版次已列入其 `sanquan waiting` 待办。\n");
+                     "主管部门审查通过后即可交付。该版次已列入其 `sanquan waiting` 待办。\n");
 }
 
 std::string repeat_text(const Context& context, const PublishFlags& flags,
@@ -231,7 +242,8 @@ std::string raw_data_remark(const Context& context, const Publication& done) {
 std::string publication_text(Context& context, const PublishFlags& flags, const Publication& done) {
     switch (done.outcome) {
         case PublishOutcome::kRecorded:
-            return recorded_text(context, flags, done) + raw_data_remark(context, done) +
+            return recorded_text(context, flags, done) +
+                   (flags.is_provided ? "" : raw_data_remark(context, done)) +
                    edition_state_text(context, flags, done);
         case PublishOutcome::kRepeated:
             return repeat_text(context, flags, done) + edition_state_text(context, flags, done);
@@ -326,7 +338,7 @@ Status publish_no_data(Context& context, const trade::SellerLedger& seller,
     return {};
 }
 
-Status publish_file(Context& context, const PublishFlags& flags) {
+Status publish_file(Context& context, PublishFlags flags) {
     SANQUAN_TRY(check_file_or_no_data(context, flags));
     SANQUAN_TRY_ASSIGN(const auto seller, trade::connect_seller_ledger(context, flags.as));
     trade::PublishRequest request = flags.request;
@@ -336,6 +348,13 @@ Status publish_file(Context& context, const PublishFlags& flags) {
     if (flags.no_data) {
         return publish_no_data(context, seller, request);
     }
+    // Only the wording depends on this, so an older node need not answer.
+    flags.is_provided =
+        api::ProvisionAnswer::read(seller.ledger->get("/v1/assets/" +
+                                                      client::percent_encode(request.asset) +
+                                                      "/provision"))
+            .value_or(api::ProvisionAnswer())
+            .has_provision();
     for (const std::string& line : flags.not_personal) {
         request.not_personal += line + '\n';
     }

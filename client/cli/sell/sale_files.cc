@@ -188,11 +188,12 @@ Result<std::vector<trade::Sale>> sales_of_files(const Context& context,
 Result<std::vector<trade::Sale>> sales_of_table(Context& context, const fs::path& file,
                                                 const std::string& encoding,
                                                 const std::string& sheet,
-                                                const trade::SaleOptions& options, bool may_ask) {
+                                                const trade::SaleOptions& options, bool may_ask,
+                                                imports::OfferKind kind) {
     SANQUAN_TRY_ASSIGN(const auto bytes, read_whole_file(file, imports::kSheetFileBytesMax));
     SANQUAN_TRY_ASSIGN(auto sheets, imports::read_sheets(bytes, encoding, context));
     SANQUAN_TRY_ASSIGN(const auto table,
-                       imports::find_offer_table(std::move(sheets), sheet, context));
+                       imports::find_offer_table(std::move(sheets), sheet, context, kind));
     const fs::path folder = file.parent_path();
     const auto exponent_of = [&](const std::string& code) {
         return context.directory().exponent(code);
@@ -201,7 +202,8 @@ Result<std::vector<trade::Sale>> sales_of_table(Context& context, const fs::path
         std::error_code absent;
         return fs::is_regular_file(folder / name, absent);
     };
-    const imports::OfferRules rules{file.string(), exponent_of, has_file};
+    const imports::OfferRules rules{file.string(), exponent_of, has_file, kind,
+                                    options.share_with.is_set};
     SANQUAN_TRY_ASSIGN(auto offers, imports::read_offers(table, rules, context));
     std::vector<trade::Sale> sales;
     for (imports::OfferRow& row : offers.rows) {

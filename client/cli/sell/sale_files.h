@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "client/cli/shell/command.h"
+#include "client/import/offers/offer_columns.h"
 #include "client/trade/sell/sale.h"
 
 namespace sanquan::cli {
@@ -17,10 +18,9 @@ Result<std::vector<trade::Sale>> sales_of_files(const Context& context,
 
 // A cell overrides `options`, and paths count from the table's folder. Any faulty row fails the whole table.
 // `may_ask` is that of question_doubts.
-Result<std::vector<trade::Sale>> sales_of_table(Context& context, const std::filesystem::path& file,
-                                                const std::string& encoding,
-                                                const std::string& sheet,
-                                                const trade::SaleOptions& options,
-                                                bool may_ask = false);
+Result<std::vector<trade::Sale>> sales_of_table(
+    Context& context, const std::filesystem::path& file, const std::string& encoding,
+    const std::string& sheet, const trade::SaleOptions& options, bool may_ask = false,
+    imports::OfferKind kind = imports::OfferKind::kSale);
 
 }  // namespace sanquan::cli

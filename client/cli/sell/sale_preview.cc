@@ -15,9 +15,11 @@
 #include "client/support/visible.h"
 #include "client/trade/sell/listing_plan.h"
 #include "client/trade/sell/listing_vat.h"
+#include "client/trade/sell/provision_plan.h"
 #include "client/trade/sell/sale_quotas.h"
 #include "client/trade/sell/tariff.h"
 #include "ledger/base/amount.h"
+#include "ledger/model/provision.h"
 
 namespace sanquan::cli {
 namespace {
@@ -54,6 +56,8 @@ void add_declarations(const Context& context, const trade::Sale& sale, PreviewLi
                                      "企业数据，不含个人信息");
     if (asset.source_class() == wire::PUBLIC_DATA && !sale.sources.empty()) {
         source = context.say("a product of public data", "公共数据产品");
+    } else if (asset.source_class() == wire::PUBLIC_DATA && sale.is_provided) {
+        source = context.say("public data, without personal information", "公共数据，不含个人信息");
     } else if (asset.source_class() == wire::PUBLIC_DATA) {
         source = context.say("public data, which is not listed until it has been processed",
                              "公共数据，经处理后方可挂牌");
@@ -73,12 +77,14 @@ void add_declarations(const Context& context, const trade::Sale& sale, PreviewLi
     lines.emplace_back(context.say("level", "级别"),
                        word_text(context, wire::Level_Name(asset.level())) +
                            unless_chosen(sale.options.level, "important"));
-    lines.emplace_back(context.say("visible to", "公开范围"),
-                       (asset.dataset().access() == wire::PUBLIC
-                            ? context.say("anybody sees the description, never the file",
-                                          "任何人可见描述，不含文件")
-                            : context.say("members see the description", "成员机构可见描述")) +
-                           unless_chosen(sale.options.access, "members"));
+    if (!sale.is_provided) {
+        lines.emplace_back(context.say("visible to", "公开范围"),
+                           (asset.dataset().access() == wire::PUBLIC
+                                ? context.say("anybody sees the description, never the file",
+                                              "任何人可见描述，不含文件")
+                                : context.say("members see the description", "成员机构可见描述")) +
+                               unless_chosen(sale.options.access, "members"));
+    }
     std::string owners;
     for (const wire::OwnershipShare& owner : asset.owners()) {
         owners += (owners.empty() ? "" : ", ") + directory.organisation(owner.organisation()) +
@@ -91,7 +97,7 @@ void add_declarations(const Context& context, const trade::Sale& sale, PreviewLi
         lines.emplace_back(
             context.say("same data as", "内容相同的资产"),
             paint(context, 'y', directory.asset(sale.same_content_as)) +
-                context.say("; to sell that one, add --asset", "；如需出售该资产，请加 --asset"));
+                context.say("; to use that one, add --asset", "；如需沿用该资产，请加 --asset"));
     }
 }
 
@@ -394,6 +400,25 @@ void add_offer_lines(const Context& context, const trade::SellingParty& party,
     }
 }
 
+void add_provision_lines(const Context& context, const trade::SellingParty& party,
+                         const trade::Sale& sale, PreviewLines& lines) {
+    const trade::ProvisionTerms terms = trade::planned_provision(sale);
+    lines.emplace_back(context.say("provided", "提供方式"), provided_way_text(context, terms));
+    for (const std::string& condition : terms.conditions) {
+        lines.emplace_back(context.say("conditions", "开放条件"), visible(condition));
+    }
+    lines.emplace_back(context.say("terms of use", "使用条款"),
+                       terms.terms_of_use.empty()
+                           ? context.say("none (--terms-of-use)", "无（--terms-of-use）")
+                           : visible(terms.terms_of_use));
+    if (const std::string host = trade::planned_host(party, sale); !host.empty()) {
+        lines.emplace_back(
+            context.say("host", "代存方"),
+            context.say("{0} delivers the file, and can read it", "由 {0} 代为交付，该方可读取文件",
+                        context.directory().organisation(host)));
+    }
+}
+
 void add_publicity_lines(const Context& context, const trade::Sale& sale, PreviewLines& lines) {
     if (!sale.sample.empty()) {
         lines.emplace_back(context.say("sample", "样例"),
@@ -422,6 +447,24 @@ std::string lines_text(const PreviewLines& lines) {
 
 }  // namespace
 
+std::string provided_way_text(const Context& context, const trade::ProvisionTerms& terms) {
+    if (terms.way == word_of(ProvisionWay::kOpen)) {
+        return context.say("open to anybody, without an account",
+                           "无条件开放，任何人无须账号即可下载");
+    }
+    if (terms.way == word_of(ProvisionWay::kApplication)) {
+        return context.say("on application; anybody sees the description",
+                           "有条件开放，任何人可见描述");
+    }
+    std::string offices;
+    for (const std::string& office : terms.offices) {
+        offices += (offices.empty() ? "" : ", ") + context.directory().organisation(office);
+    }
+    return offices.empty()
+               ? context.say("to nobody yet (--share-with)", "尚无共享对象（--share-with）")
+               : context.say("shared with {0}", "共享给 {0}", offices);
+}
+
 std::string sales_preview(Context& context, const trade::SellingParty& party,
                           const std::vector<trade::Sale>& sales) {
     std::string text;
@@ -440,7 +483,11 @@ std::string sales_preview(Context& context, const trade::SellingParty& party,
         }
         add_inside_lines(context, party, sale, lines);
         add_series_lines(context, sale, lines);
-        add_offer_lines(context, party, sale, lines);
+        if (sale.is_provided) {
+            add_provision_lines(context, party, sale, lines);
+        } else {
+            add_offer_lines(context, party, sale, lines);
+        }
         if (trade::needs_longer_grant(sale)) {
             lines.emplace_back(context.say("right until", "经营权截止"),
                                time_text({trade::planned_grant_end_ms(sale)}, context.zone));

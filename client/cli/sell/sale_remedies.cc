@@ -41,6 +41,15 @@ std::string other_content_text(const Context& context, const trade::SellingParty
     std::string text =
         context.say("the file is not the one that was registered as {0}, so it is not delivered.\n",
                     "该文件与登记为 {0} 的文件不同，不会交付。\n", asset);
+    if (sale.is_provided) {
+        return text +
+               (sale.way.is_done("process")
+                    ? context.say("  To publish it: {0}", "  如需发布该文件：{0}",
+                                  repeated_command({"publish", asset, sale.name}, {{"as", as}}))
+                    : context.say("  Restore it for now. Once it is provided, `sanquan publish` "
+                                  "corrects it.",
+                                  "  请先恢复原文件；提供后可用 `sanquan publish` 更正。"));
+    }
     // Until it is certified, an asset has no buyers and takes no correction.
     if (party.has_rules_4 && (sale.way.is_done("license") || sale.series.is_live)) {
         text += changed_file_advice(context, flag_with("as", as), sale) + '\n';
@@ -161,6 +170,26 @@ std::string quota_remedy(const Context& context, trade::SaleConflict::Kind kind)
                              "北京时间 8:00 额度重置后，再次执行同一命令即可继续。");
 }
 
+std::string withdrawal_remedy(const Context& context, const std::string& party) {
+    return party.empty()
+               ? context.say("it was withdrawn. To provide it anew, add --again.",
+                             "该数据集已撤回。如需重新提供，请加 --again。")
+               : context.say(
+                     "the access of {0} was withdrawn. Leave that party out, or add --again.",
+                     "{0} 的访问权已撤回。请去掉该机构，或加 --again 恢复。",
+                     context.directory().organisation(party));
+}
+
+std::string sold_asset_text(const Context& context, const std::string& asset,
+                            const std::string& owner) {
+    return context.say(
+        "{0} now belongs to {1}. Leave this file out, or add --asset {0} if "
+        "the new owners let you operate it.",
+        "{0} 现归 {1} 所有。请不再出售该文件；新所有权人授权贵方经营的，请加 "
+        "--asset {0}。",
+        asset, context.directory().organisation(owner));
+}
+
 std::string conflict_text(const Context& context, const trade::SellingParty& party,
                           const std::string& as, const trade::Sale& sale,
                           const trade::SaleConflict& conflict) {
@@ -174,12 +203,7 @@ std::string conflict_text(const Context& context, const trade::SellingParty& par
                                "资产 {0} 已终止；见 `sanquan asset history {0} --as {1}`", asset,
                                shell_word(as));
         case kAssetSold:
-            return context.say(
-                "{0} now belongs to {1}. Leave this file out, or add --asset {0} if "
-                "the new owners let you operate it.",
-                "{0} 现归 {1} 所有。请不再出售该文件；新所有权人授权贵方经营的，请加 "
-                "--asset {0}。",
-                asset, context.directory().organisation(subject));
+            return sold_asset_text(context, asset, subject);
         case kOtherContent:
             return other_content_text(context, party, as, sale);
         case kOtherDeclaration:
@@ -192,6 +216,9 @@ std::string conflict_text(const Context& context, const trade::SellingParty& par
         case kTooManyDrafts:
         case kDailyQuotaSpent:
             return quota_remedy(context, conflict.kind);
+        case kProvisionEnded:
+        case kConsentEnded:
+            return withdrawal_remedy(context, subject);
         case kTermTooLong:
             return long_term_text(context, sale);
         case kChangeEnded:
@@ -242,7 +269,8 @@ std::string sale_command(const trade::Sale& sale, std::vector<RepeatedOption> fu
                     {"zip", !sale.packed_from.empty()},
                     {"listing", options.listing.text},
                     {"plan", names_plan ? options.plan.text : ""}});
-    return repeated_command({"sell", sale.has_file() ? sale.name : ""}, further);
+    return repeated_command(
+        {sale.is_provided ? "provide" : "sell", sale.has_file() ? sale.name : ""}, further);
 }
 
 std::string operators_command(const trade::Sale& sale) {

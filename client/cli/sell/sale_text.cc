@@ -95,7 +95,7 @@ api::AssetSteps with_own_commands(const trade::SellingParty& party, const trade:
     json::array steps;
     for (const auto& step : open_steps(sale.way.answer)) {
         json::object shown = step.json();
-        if (step.command().starts_with("sanquan sell ")) {
+        if (step.command().starts_with(sale.is_provided ? "sanquan provide " : "sanquan sell ")) {
             const bool is_own = sale.terms.seller == party.id || step.role() == "owner";
             shown["command"] = is_own ? sale_command(sale) : operators_command(sale);
         }
@@ -133,6 +133,14 @@ std::string sale_heading(const Context& context, const trade::Sale& sale) {
     }
     return text + '\n';
 }
+
+// Several sales may be plans of one file.
+bool has_many_files(const std::vector<trade::Sale>& sales) {
+    return std::ranges::any_of(
+        sales, [&](const trade::Sale& sale) { return sale.name != sales.front().name; });
+}
+
+}  // namespace
 
 std::string what_follows(Context& context, const trade::SellingParty& party,
                          const trade::Sale& sale, bool is_one_of_many) {
@@ -173,16 +181,8 @@ std::string what_follows(Context& context, const trade::SellingParty& party,
             "  须先将该文件及其在 {1} 中的条目复制到服务器 {0}，买方才能购买。\n",
             visible(party.server), visible((party.folder / seller::kFileListName).string()));
     }
-    return text + plan_advice(context, party, shown);
+    return sale.is_provided ? text : text + plan_advice(context, party, shown);
 }
-
-// Several sales may be plans of one file.
-bool has_many_files(const std::vector<trade::Sale>& sales) {
-    return std::ranges::any_of(
-        sales, [&](const trade::Sale& sale) { return sale.name != sales.front().name; });
-}
-
-}  // namespace
 
 std::string sales_report(Context& context, const trade::SellingParty& party,
                          const std::vector<trade::Sale>& sales) {
@@ -205,6 +205,17 @@ std::string sales_report(Context& context, const trade::SellingParty& party,
         text.append(text.empty() ? "" : "\n").append(headings).append(next);
     }
     return text;
+}
+
+void warn_of_moved_file(const Context& context, const trade::Sale& sale) {
+    context.warn(context.say("{0} was {1} before.", "{0} 即原来的 {1}。", visible(sale.name),
+                             visible(sale.moved_from.string())));
+}
+
+void warn_of_kept_level(const Context& context, const trade::Sale& sale) {
+    context.warn(context.say("{0}: its level stays {1}; only an authority can lower it",
+                             "{0}：级别仍为 {1}，只有主管部门可以调低", visible(sale.name),
+                             visible(sale.way.asset.level_text())));
 }
 
 json::object sales_json(const std::vector<trade::Sale>& sales) {

@@ -15,9 +15,19 @@ namespace sanquan::cli {
 std::string sales_preview(Context& context, const trade::SellingParty& party,
                           const std::vector<trade::Sale>& sales);
 
+// Who gets provided data.
+std::string provided_way_text(const Context& context, const trade::ProvisionTerms& terms);
+
+// Why one sale has failed, or who must act next. Equal texts let many sales share a paragraph.
+std::string what_follows(Context& context, const trade::SellingParty& party,
+                         const trade::Sale& sale, bool is_one_of_many);
+
 // How far the sales have come, and who must act next.
 std::string sales_report(Context& context, const trade::SellingParty& party,
                          const std::vector<trade::Sale>& sales);
+
+void warn_of_moved_file(const Context& context, const trade::Sale& sale);
+void warn_of_kept_level(const Context& context, const trade::Sale& sale);
 
 boost::json::object sales_json(const std::vector<trade::Sale>& sales);
 

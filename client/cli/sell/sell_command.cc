@@ -5,16 +5,14 @@
 #include <chrono>
 #include <iostream>
 #include <iterator>
-#include <list>
 #include <memory>
-#include <span>
-#include <sstream>
 #include <utility>
 
 #include "client/cli/sell/hosted_sales.h"
 #include "client/cli/sell/office_wait.h"
 #include "client/cli/sell/route_dialogue.h"
 #include "client/cli/sell/sale_files.h"
+#include "client/cli/sell/sale_flags.h"
 #include "client/cli/sell/sale_questions.h"
 #include "client/cli/sell/sale_text.h"
 #include "client/cli/shell/confirm.h"
@@ -42,8 +40,7 @@ struct SellFlags {
     std::string as;
     std::string host;
     std::vector<std::string> also;
-    // The parser keeps references to the values, so they must not move.
-    std::list<std::pair<trade::SaleOption SaleOptions::*, std::vector<std::string>>> values;
+    TypedOptions values;
     bool packs = false;
     bool wait = false;
     bool yes = false;
@@ -62,21 +59,8 @@ struct SellFlags {
     bool ends_promise = false;
 };
 
-struct SellOption {
-    trade::SaleOption SaleOptions::* member;
-    const char* english;
-    const char* chinese;
-    bool is_list = false;
-};
-
 constexpr auto kSellOptions = std::to_array<SellOption>({
-    {&SaleOptions::title, "Title (default: the file's name)", "名称（默认为文件名）"},
-    {&SaleOptions::title_zh, "Chinese title, beside an English one",
-     "中文名称（--title 为英文时）"},
     {&SaleOptions::description, "What buyers read about the data", "供买方阅读的数据描述"},
-    {&SaleOptions::description_zh, "Chinese description, beside an English one",
-     "中文描述（--description 为英文时）"},
-    {&SaleOptions::sector, "Sector, by name or code", "行业（名称或代码）"},
     {&SaleOptions::from, "Code of an asset that this product is made from; give two or more",
      "该产品的来源资产编码；须指定两个或以上", true},
     {&SaleOptions::price, "Price of one licence, such as 500.00:CNY",
@@ -88,9 +72,6 @@ constexpr auto kSellOptions = std::to_array<SellOption>({
     {&SaleOptions::updates,
      "Sell a series as a subscription: daily, working-days, weekly, monthly, irregular, R/P3D …",
      "以订阅方式出售连续更新的系列：每日、工作日、每周、每月、不定期、R/P3D 等"},
-    {&SaleOptions::date,
-     "The date of a series' first edition (default: from the file's name, or today)",
-     "系列第一个版次的数据日期（默认取自文件名，否则为今天）"},
     {&SaleOptions::history,
      "Earlier editions that a subscription includes: 90d, all or none (default)",
      "订阅包含的历史版次：90d、all 全部、none 不含（默认）"},
@@ -104,17 +85,8 @@ constexpr auto kSellOptions = std::to_array<SellOption>({
     {&SaleOptions::until, "End of the offer (default: in a year)", "挂牌截止时间（默认一年后）"},
     {&SaleOptions::source, "enterprise (default), personal or public data",
      "数据类别：enterprise 企业（默认）、personal 个人、public 公共"},
-    {&SaleOptions::not_personal,
-     "'COLUMN=REASON' why its identifiers are not personal; may be repeated",
-     "'列名=理由'，说明该列的标识为何不属于个人信息；可多次指定", true},
-    {&SaleOptions::schema, "A Table Schema with your descriptions of the columns",
-     "含各列描述的 Table Schema 文件"},
-    {&SaleOptions::level, "general (default) or important",
-     "级别：general 一般（默认）、important 重要"},
     {&SaleOptions::access, "Who sees the description: public (default) or members",
      "描述的公开范围：public 任何人（默认）、members 成员机构"},
-    {&SaleOptions::owner, "ORG:BASIS_POINTS of each owner (default: you alone)",
-     "各所有权人，写作 机构:万分比（默认仅本方）", true},
     {&SaleOptions::operated_by, "The platform company that sells it for you", "代为经营的平台公司"},
     {&SaleOptions::owners_share,
      "Basis points that the operator leaves to the owners (default: 6000)",
@@ -123,8 +95,6 @@ constexpr auto kSellOptions = std::to_array<SellOption>({
     {&SaleOptions::fee, "The exchange's fee, as 3% or 300 (default: its tariff)",
      "交易中心服务费，写作 3% 或 300（默认按其收费标准）"},
     {&SaleOptions::tax, "ORG:BASIS_POINTS to withhold as tax", "代扣税款，写作 机构:万分比"},
-    {&SaleOptions::identifier, "Its name in your catalogue (default: the file's name)",
-     "在本方目录中的标识（默认为文件名）"},
     {&SaleOptions::asset,
      "Continue with this registered asset; a change of terms then needs no file",
      "继续办理该已登记的资产；仅变更条件时无须指定文件"},
@@ -134,8 +104,6 @@ constexpr auto kSellOptions = std::to_array<SellOption>({
     {&SaleOptions::sample,
      "A table of at most 64 KiB that anybody may see, once all owners consent",
      "样例表格（至多 64 KiB），全体所有权人同意后向任何人展示"},
-    {&SaleOptions::salt, "Salt of the fingerprint, hexadecimal; personal data gets a random one",
-     "指纹的盐值，十六进制；个人数据自动生成"},
 });
 
 constexpr auto kSellApiOptions = std::to_array<SellOption>({
@@ -161,23 +129,6 @@ constexpr auto kSellApiOptions = std::to_array<SellOption>({
     {&SaleOptions::ca_file, "Authority of the service's certificate (default: the system's)",
      "该服务证书的签发机构（默认用系统信任的机构）"},
 });
-
-// The sale's note keeps the id of whoever the profile does not know, so that a later namesake cannot take its place.
-Status look_up_parties(Context& context, SaleOptions& options) {
-    SANQUAN_TRY_ASSIGN(const auto* profile, context.profile());
-    for (auto* option : {&options.operated_by, &options.exchange, &options.tax, &options.owner}) {
-        std::istringstream entries(std::exchange(option->text, {}));
-        for (std::string entry; std::getline(entries >> std::ws, entry, ',');) {
-            const std::string name = entry.substr(0, entry.find(':'));
-            SANQUAN_TRY_ASSIGN(const std::string id, organisation_named(context, name));
-            if (id != profile->organisation_id(name)) {
-                entry.replace(0, name.size(), id);
-            }
-            option->append(entry);
-        }
-    }
-    return {};
-}
 
 // A mistyped name would otherwise show only after the registration.
 Status check_named_parties(Context& context, const SaleOptions& options) {
@@ -224,14 +175,7 @@ Result<std::vector<trade::Sale>> named_sales(Context& context, const trade::Sell
 
 Result<std::vector<trade::Sale>> load_sales(Context& context, const trade::SellingParty& party,
                                             const SellFlags& flags) {
-    SaleOptions options;
-    for (const auto& [member, values] : flags.values) {
-        const bool has_lines = member == &SaleOptions::route || member == &SaleOptions::example ||
-                               member == &SaleOptions::not_personal;
-        for (const std::string& value : values) {
-            (options.*member).append(value, has_lines ? "\n" : ",");
-        }
-    }
+    SaleOptions options = typed_options(flags.values);
     const bool is_sealed = flags.is_sealed || flags.is_sealed_only;
     if (is_sealed && party.chain.suite == Suite::kSm) {
         return fail(Code::kNotInSuite,
@@ -272,16 +216,8 @@ class SaleScreen final : public trade::SaleListener {
         return {};
     }
 
-    void on_file_moved(const trade::Sale& sale) override {
-        context_.warn(context_.say("{0} was {1} before.", "{0} 即原来的 {1}。", visible(sale.name),
-                                   visible(sale.moved_from.string())));
-    }
-
-    void on_level_kept(const trade::Sale& sale) override {
-        context_.warn(context_.say("{0}: its level stays {1}; only an authority can lower it",
-                                   "{0}：级别仍为 {1}，只有主管部门可以调低", visible(sale.name),
-                                   visible(sale.way.asset.level_text())));
-    }
+    void on_file_moved(const trade::Sale& sale) override { warn_of_moved_file(context_, sale); }
+    void on_level_kept(const trade::Sale& sale) override { warn_of_kept_level(context_, sale); }
 
     void on_planned(const std::vector<trade::Sale>& sales) override {
         if (!context_.json) {
@@ -453,19 +389,6 @@ Status sell_files(Context& context, const SellFlags& flags) {
     return screen.conclude(std::move(outcome));
 }
 
-void add_sell_options(const Context& context, std::span<const SellOption> options,
-                      Subcommand& command, SellFlags& flags) {
-    const SaleOptions names;
-    for (const SellOption& option : options) {
-        auto& values = flags.values.emplace_back(option.member, std::vector<std::string>()).second;
-        command
-            .add_option(std::string("--") + (names.*option.member).name, values,
-                        context.say(option.english, option.chinese))
-            ->expected(1, option.is_list ? 64 : 1)
-            ->allow_extra_args(false);
-    }
-}
-
 void add_sell_switches(Subcommand& command, SellFlags& flags) {
     command.add_options({
         {"--zip", &flags.packs, "Sell a folder and its subfolders as one dataset, in a ZIP file",
@@ -562,8 +485,9 @@ void add_sell_command(Subcommand& app, Context& context) {
          "文件、目录或 s3://存储名/对象名"},
         {"--as", &flags->as, "Seller (alias or id)", "卖方（别名或编号）", mandatory()},
     });
-    add_sell_options(context, kSellOptions, *command, *flags);
-    add_sell_options(context, kSellApiOptions, *command, *flags);
+    add_sell_options(context, dataset_options(), *command, flags->values);
+    add_sell_options(context, kSellOptions, *command, flags->values);
+    add_sell_options(context, kSellApiOptions, *command, flags->values);
     add_sell_switches(*command, *flags);
     on_call(command, context, [&context, flags] { return sell_files(context, *flags); });
 }

@@ -11,7 +11,7 @@ std::vector<CommandGroup> first_page_groups() {
           "call", "statement"}},
         {"For owners of data",
          "数据所有权人",
-         {"inspect", "sell", "publish", "serve", "trace", "verify"}},
+         {"inspect", "sell", "provide", "publish", "serve", "trace", "verify"}},
         {"For regulators", "监管方", {"deals", "report", "case", "audit"}},
     };
 }
@@ -20,10 +20,10 @@ std::vector<CommandGroup> command_groups() {
     return {
         {"For everyday use",
          "日常使用",
-         {"practice", "status",   "console", "waiting", "papers", "inspect",   "sell",
-          "publish",  "edition",  "offer",   "refund",  "serve",  "buy",       "fetch",
-          "renew",    "holdings", "call",    "proxy",   "meters", "trace",     "asset",
-          "right",    "market",   "trade",   "trades",  "deals",  "statement", "explain"}},
+         {"practice", "status",  "console", "waiting",   "papers", "inspect", "sell",  "provide",
+          "publish",  "edition", "offer",   "refund",    "serve",  "buy",     "fetch", "renew",
+          "holdings", "call",    "proxy",   "meters",    "trace",  "asset",   "right", "market",
+          "trade",    "trades",  "deals",   "statement", "explain"}},
         {"For members",
          "成员机构",
          {"join", "apply", "org", "team", "key", "agreement", "tender", "bid-commitment", "draft",

@@ -35,6 +35,8 @@ constexpr std::pair<std::string_view, const char*> kCommonOptions[] = {
     {"refusals", "day from to party code"},
     {"renew", "plan max-price out yes"},
     {"report alerts", "day from to rule party"},
+    {"provide",
+     "open on-application conditions share-with title sector table host wait list withdraw"},
     {"sell", "title description sector price term updates api host wait yes"},
     {"serve", "address listen"},
     {"statement", "day from to"},

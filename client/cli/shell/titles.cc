@@ -32,6 +32,8 @@ struct TitleSlot {
 // The first row that fits counts.
 constexpr TitleSlot kTitleSlots[] = {
     {"asset", "sell", Titled::kOwnAsset},
+    {"asset", "provide", Titled::kOwnAsset},
+    {"withdraw", "provide", Titled::kOwnAsset},
     {"asset", "publish", Titled::kOwnAsset},
     {"asset", "serve", Titled::kOwnAsset},
     {"asset", "apply", Titled::kOnApplication},
@@ -72,12 +74,12 @@ const TitleSlot* title_slot_of(const CLI::App& command, const CLI::Option& optio
 }
 
 // The buyers' commands are not among these: they ask when they have shown the terms (Context::has_open_match).
-// `sell` and `publish` move no money, and show what they sign.
+// `sell`, `provide` and `publish` move no money, and show what they sign.
 bool signs_at_once(const CLI::App& command) {
     const std::string path = command_path(command);
     return path == "approve" || path == "inspect" || path == "case open" ||
            path == "invoices vat" || path == "meters close" ||
-           (path != "sell" && path != "publish" &&
+           (path != "sell" && path != "provide" && path != "publish" &&
             command.get_option_no_throw("--also") != nullptr);
 }
 

@@ -1,13 +1,17 @@
 #include "client/import/offers/offer_columns.h"
 
 #include <algorithm>
+#include <iterator>
+#include <map>
 #include <utility>
 
+#include "client/import/catalogues/text.h"
 #include "client/import/sheets/cell_faults.h"
 #include "client/import/sheets/heading_parts.h"
 #include "client/import/trades/cell_words.h"
 #include "client/import/trades/joined_units.h"
 #include "client/import/trades/trade_table.h"
+#include "ledger/display/word_tables.h"
 
 namespace sanquan::imports {
 namespace {
@@ -64,10 +68,69 @@ std::string further_offer_field(const std::string& heading) {
     return is("plan|套餐", "name|名称") ? "plan" : "";
 }
 
+std::vector<SheetField> provision_fields() {
+    std::vector<SheetField> fields = offer_fields();
+    std::erase_if(fields, [](const SheetField& field) {
+        return is_one_of(field.name, "price|currency|term|purpose|uses|access");
+    });
+    fields.insert(fields.end(),
+                  {{"way", false, {"opening", "way", "access", "开放属性", "提供方式"}},
+                   {"conditions", false, {"conditions", "开放条件", "申请条件"}},
+                   {"share-with", false, {"share_with", "shared_with", "共享对象", "共享部门"}},
+                   {"terms-of-use", false, {"terms_of_use", "licence", "license", "使用条款"}},
+                   {"updates", false, {"updates"}},
+                   {"not-personal", false, {"not personal", "非个人信息说明"}}});
+    // The same table serves `import catalogue`, so its headings count too.
+    const std::map<std::string, std::string> imported{
+        {"identifier", "identifier"},   {"title", "title"},
+        {"description", "description"}, {"way", "access"},
+        {"terms-of-use", "licence"},    {"updates", "period"}};
+    for (SheetField& field : fields) {
+        const auto same = imported.find(field.name);
+        field.is_only_suggested = !is_one_of(field.name, "file|identifier|title|description");
+        for (const WordRow& row : word_rows("inventory_headings")) {
+            if (same != imported.end() && row[0] == same->second) {
+                std::ranges::move(forms::split(row[2], {" "}), std::back_inserter(field.headings));
+            }
+        }
+    }
+    return fields;
+}
+
+Result<SheetTable> find_provision_table(std::vector<Sheet> sheets, const std::string& sheet_name,
+                                        const Language& language) {
+    SANQUAN_TRY_ASSIGN(auto table,
+                       find_table(std::move(sheets), sheet_name, provision_fields(), language,
+                                  {.prefers_earlier_heading = true, .has_columns_option = false}));
+    for (const std::size_t column : other_columns(table)) {
+        const std::string heading = plain_cell_at(table.header, column);
+        const std::string words = simplified_cell(heading);
+        // An ignored column of this kind could open data that must stay closed.
+        const bool may_restrict = mentions(words,
+                                           "personal|secret|sensitive|confidential|个人|涉密|密级|"
+                                           "敏感|分级|是否开放|是否公开|社会开放") ||
+                                  (!table.columns.contains("way") &&
+                                   mentions(words, "open|opening|access|开放|公开|共享"));
+        if (may_restrict && !heading.starts_with('#')) {
+            return fail(
+                Code::kBadRequest,
+                language.say("the column '{0}' may restrict the data, but is not read. Rename it "
+                             "as in `sanquan provide --help-all`, or put # before its heading.",
+                             "“{0}”列可能限制数据的提供，但无法识别。请按 `sanquan provide "
+                             "--help-all` 修改列名，或在列名前加 # 予以忽略。",
+                             heading));
+        }
+    }
+    return table;
+}
+
 }  // namespace
 
 Result<SheetTable> find_offer_table(std::vector<Sheet> sheets, const std::string& sheet_name,
-                                    const Language& language) {
+                                    const Language& language, OfferKind kind) {
+    if (kind == OfferKind::kProvision) {
+        return find_provision_table(std::move(sheets), sheet_name, language);
+    }
     SANQUAN_TRY_ASSIGN(auto table, find_table(std::move(sheets), sheet_name, offer_fields(),
                                               language, {.has_columns_option = false}));
     // PriceColumn applies these.

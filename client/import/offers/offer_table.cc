@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "client/import/catalogues/text.h"
+#include "client/import/catalogues/vocabulary.h"
 #include "client/import/offers/quantities.h"
 #include "client/import/sheets/cell_faults.h"
 #include "client/import/sheets/cell_values.h"
@@ -39,6 +40,26 @@ class OfferSentences {
     std::map<std::string, std::pair<std::string, std::size_t>> places_;
 };
 
+// Empty for unknown words. Data that is closed to the public can only be shared.
+std::string way_in_cell(const SheetCell& cell) {
+    const std::string word = simplified_cell(cell.text);
+    const std::string access = forms::usual_access(plain_cell(cell.text));
+    if (access == "NON_PUBLIC" ||
+        is_one_of(word, "shared|share|no|否|共享|无条件共享|有条件共享")) {
+        return "shared";
+    }
+    if (access == "RESTRICTED_PUBLIC" ||
+        is_one_of(word, "application|on application|on-application|conditional")) {
+        return "application";
+    }
+    return access == "PUBLIC" ? "open" : "";
+}
+
+bool is_blank_choice(const SheetCell& cell) {
+    const std::string word = simplified_cell(cell.text);
+    return says_nothing(word) || is_placeholder(word);
+}
+
 class OfferReader {
   public:
     OfferReader(const SheetTable& table, const OfferRules& rules, const Language& language)
@@ -60,6 +81,10 @@ class OfferReader {
                                                        "属合计、备注或表头，已跳过"));
                 continue;
             }
+            if (const std::string why = why_not_provided(row); !why.empty()) {
+                remarks_.add(place(row), why);
+                continue;
+            }
             SANQUAN_TRY_ASSIGN(offers.rows.emplace_back(), read_row(row));
             review(row, offers.rows.back());
         }
@@ -69,6 +94,8 @@ class OfferReader {
     }
 
   private:
+    [[nodiscard]] bool provides() const { return rules_.kind == OfferKind::kProvision; }
+
     [[nodiscard]] std::string heading(const std::string& field) const {
         return plain_cell(table_.cell(table_.header, field).text);
     }
@@ -84,8 +111,9 @@ class OfferReader {
     }
 
     [[nodiscard]] auto refuse(const std::string& where, Code code, const std::string& why) const {
-        return fail(code, language_.say("{0}: {1}; see `sanquan sell --help`",
-                                        "{0}：{1}；见 `sanquan sell --help`", where, why));
+        return fail(code, language_.say("{0}: {1}; see `sanquan {2} --help`",
+                                        "{0}：{1}；见 `sanquan {2} --help`", where, why,
+                                        provides() ? "provide" : "sell"));
     }
 
     // A name with unusual characters is taken as it is if there is such a file.
@@ -106,6 +134,41 @@ class OfferReader {
         return file.text == table_.cell(table_.header, "file").text ||
                ((lacks_name ? std::ranges::any_of(row.cells, is_label) : is_label(file)) &&
                 !rules_.has_file(file_of(row)));
+    }
+
+    // An inventory also lists what the office does not give out, or not yet.
+    [[nodiscard]] std::string why_not_provided(const SheetRow& row) const {
+        const SheetCell& way = table_.cell(row, "way");
+        const bool has_offices =
+            rules_.has_offices || !is_blank_choice(table_.cell(row, "share-with"));
+        if (way_in_cell(way) == "shared" &&
+            (!has_offices || is_one_of(simplified_cell(way.text), "不共享|不予共享"))) {
+            return language_.say(
+                "left out, because it is neither opened nor shared with a named office",
+                "既不开放，也未指定共享对象，已跳过");
+        }
+        return provides() && is_blank_choice(table_.cell(row, "file"))
+                   ? language_.say("left out, because it names no file", "未填写文件，已跳过")
+                   : "";
+    }
+
+    // A row keeps only the cells that its way uses.
+    void settle_way(const SheetRow& row, OfferRow& offer) {
+        if (offer.choices.contains("share-with")) {
+            offer.choices.try_emplace("way", "shared");
+        }
+        const std::string way = way_in_cell(table_.cell(row, "way"));
+        if (way == "open" && offer.choices.erase("conditions") > 0) {
+            doubts_.add(place(row),
+                        language_.say("this row is open to anybody, so its conditions bind nobody",
+                                      "该行为无条件开放，所填开放条件不起作用"));
+        }
+        if (is_one_of(way, "open|application") && offer.choices.erase("share-with") > 0) {
+            remarks_.add(
+                place(row),
+                language_.say("the offices in this row download or apply as everybody does",
+                              "该行所列共享对象与其他机构一样，自行下载或申请"));
+        }
     }
 
     Result<OfferRow> read_row(const SheetRow& row) {
@@ -134,6 +197,7 @@ class OfferReader {
                 offer.headings[field] = heading(field);
             }
         }
+        settle_way(row, offer);
         return offer;
     }
 
@@ -144,6 +208,17 @@ class OfferReader {
         if (word.empty() || field == "file" || field == "currency") {
             return "";
         }
+        if (field == "way") {
+            const std::string way = way_in_cell(cell);
+            return way.empty() ? fail(Code::kBadRequest,
+                                      language_.say("write open, on application, shared or closed",
+                                                    "请填写 无条件开放、有条件开放 或 不予开放"))
+                               : Result<std::string>(way);
+        }
+        if (is_one_of(field, "conditions|share-with|terms-of-use")) {
+            const bool says_open = field == "conditions" && way_in_cell(cell) == "open";
+            return is_blank_choice(cell) || says_open ? "" : std::string(forms::trim(cell.text));
+        }
         if (field == "history" && is_one_of(word, "all|全部|none|无|不含|0")) {
             return is_one_of(word, "all|全部") ? "all" : "none";
         }
@@ -153,7 +228,7 @@ class OfferReader {
             return "";
         }
         if (field == "updates" &&
-            is_one_of(word, "no|never|static|one-off|否|不更新|一次性|静态")) {
+            is_one_of(word, "no|never|static|one-off|否|不更新|一次性|静态|静态数据")) {
             return "";
         }
         if (field == "price") {
@@ -239,7 +314,10 @@ class OfferReader {
         if (is_rounded_code(table_.cell(row, "identifier").text)) {
             doubts_.add(place(row, "identifier"), rounded_code_advice(language_));
         }
-        if (row.is_hidden) {
+        if (row.is_hidden && provides()) {
+            doubts_.add(place(row), language_.say("this hidden or filtered row is provided too",
+                                                  "该行虽被隐藏或筛选掉，仍将提供"));
+        } else if (row.is_hidden) {
             remarks_.add(place(row), language_.say("this hidden or filtered row is sold too",
                                                    "该行虽被隐藏或筛选掉，仍将出售"));
         }

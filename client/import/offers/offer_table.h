@@ -6,6 +6,7 @@
 #include <string>
 #include <vector>
 
+#include "client/import/offers/offer_columns.h"
 #include "client/import/sheets/columns.h"
 
 namespace sanquan::imports {
@@ -14,6 +15,8 @@ struct OfferRules {
     std::string name;  // of the table, for messages
     std::function<Result<unsigned>(const std::string& currency)> exponent_of;
     std::function<bool(const std::string& name)> has_file;  // one may well be called "Total"
+    OfferKind kind = OfferKind::kSale;
+    bool has_offices = false;  // the command names some, for the rows that are not opened
 };
 
 struct OfferRow {

@@ -93,7 +93,9 @@ Result<boost::json::object> HostLink::ask(client::HttpRequest request, bool is_p
 }
 
 Status HostLink::send_file(const seller::ServedFile& file) {
-    SANQUAN_TRY_ASSIGN(const auto list, seller::load_served_files(seller_->folder));
+    SANQUAN_TRY_ASSIGN(const auto list, file.store.empty()
+                                            ? seller::ServedFiles()
+                                            : seller::load_served_files(seller_->folder));
     SANQUAN_TRY_ASSIGN(const auto source, seller::open_source(list, file));
     SANQUAN_TRY_ASSIGN(const auto content, seller::load_source_fingerprint(
                                                *session_, seller_->folder, *source, file.salt));

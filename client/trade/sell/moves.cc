@@ -8,6 +8,7 @@
 #include "client/trade/sell/listing_plan.h"
 #include "client/trade/sell/listing_vat.h"
 #include "client/trade/sell/product_sale.h"
+#include "client/trade/sell/provision_plan.h"
 #include "client/trade/sell/publicity.h"
 #include "client/trade/sell/sale_inspection.h"
 #include "client/trade/sell/sealed_offer.h"
@@ -15,11 +16,6 @@
 
 namespace sanquan::trade {
 namespace {
-
-wire::Operation& add_move(SaleMoves& moves, const std::string& step) {
-    moves.steps.push_back(step);
-    return moves.operations.emplace_back();
-}
 
 Status require_price_and_term(const Session& session, const Sale& sale, const SaleMoves& moves) {
     const bool lacks_least_price = std::ranges::any_of(moves.operations, [](const auto& move) {
@@ -51,6 +47,11 @@ Status require_something_to_deliver(const Session& session, const Sale& sale) {
                     "新的挂牌须指定文件或 --api 名称；见 `sanquan sell --help`"));
 }
 
+bool has_ready_stage(const Sale& sale) {
+    return sale.way.is_ready("license") || sale.way.is_ready("aggregate") ||
+           sale.way.is_ready("process");
+}
+
 void add_stages(const Sale& sale, SaleMoves& moves) {
     if (!sale.way.is_done("license")) {
         wire::LicenseAsset& licensing = *add_move(moves, "license").mutable_license_asset();
@@ -64,8 +65,10 @@ void add_stages(const Sale& sale, SaleMoves& moves) {
             auto& skipping = *add_move(moves, step).mutable_declare_stage_not_needed();
             skipping.set_asset(sale.file.asset);
             skipping.set_stage(stage);
-            skipping.set_reason(sale.is_api() ? "The data is sold as it was registered."
-                                              : "The file is sold as it was registered.");
+            const char* sold = sale.is_api() ? "The data is sold as it was registered."
+                                             : "The file is sold as it was registered.";
+            skipping.set_reason(sale.is_provided ? "The file is provided as it was registered."
+                                                 : sold);
         }
     }
 }
@@ -171,15 +174,43 @@ void add_owners_moves(const SellingParty& party, const Sale& sale, SaleMoves& mo
     }
 }
 
+// The owners record the stages themselves, because a provision has no operator.
+Status add_providers_moves(const Session& session, const SellingParty& party, const Sale& sale,
+                           SaleMoves& moves) {
+    add_owners_moves(party, sale, moves);
+    if (moves.steps.empty() && has_ready_stage(sale)) {
+        add_stages(sale, moves);
+    }
+    return add_recipients_moves(session, party, sale, moves);
+}
+
+void ask_all_owners(const SellingParty& party, const Sale& sale, SaleMoves& moves) {
+    if (!moves.steps.empty()) {
+        for (const auto& owner : owners_of(sale)) {
+            moves.co_owners.insert(owner.first);
+        }
+        moves.co_owners.erase(party.id);
+    }
+}
+
 }  // namespace
+
+wire::Operation& add_move(SaleMoves& moves, const std::string& step) {
+    moves.steps.push_back(step);
+    return moves.operations.emplace_back();
+}
 
 Result<SaleMoves> next_moves(const Session& session, const SellingParty& party, const Sale& sale) {
     SaleMoves moves;
     // The offices need the inspection whatever becomes of the sale, and a requirement may wait for it.
     SANQUAN_TRY(add_inspection_moves(sale, moves));
+    if (sale.is_provided && moves.steps.empty()) {
+        SANQUAN_TRY(add_provision_statement(session, party, sale, moves));
+        ask_all_owners(party, sale, moves);
+    }
     // Grants and stages cannot be taken back, so none is signed on a way that leads nowhere.
     // Data that cannot be delivered needs them all the same, before it is opened or processed.
-    if (sale.way.leads_nowhere()) {
+    if (moves.conflict || sale.way.leads_nowhere()) {
         return moves;
     }
     SANQUAN_TRY(check_publicity(session, sale));
@@ -192,7 +223,6 @@ Result<SaleMoves> next_moves(const Session& session, const SellingParty& party, 
     if (!moves.steps.empty()) {
         return moves;
     }
-    const OwnerShares owners = owners_of(sale);
     const bool revises = will_revise_frequency(sale) && !sale.has_signed("updates");
     if (sale.file.asset.empty()) {
         moves = registration_moves(sale);
@@ -201,16 +231,13 @@ Result<SaleMoves> next_moves(const Session& session, const SellingParty& party, 
         if (!sale.series.is_live && !sale.series.authority.empty()) {
             moves.co_owners.insert(sale.series.authority);
         }
-    } else if (owners.contains(party.id)) {
+    } else if (sale.is_provided) {
+        SANQUAN_TRY(add_providers_moves(session, party, sale, moves));
+    } else if (owners_of(sale).contains(party.id)) {
         add_owners_moves(party, sale, moves);
     }
-    if (!moves.steps.empty()) {
-        for (const auto& owner : owners) {
-            moves.co_owners.insert(owner.first);
-        }
-        moves.co_owners.erase(party.id);
-    }
-    if (sale.file.asset.empty() || revises) {
+    ask_all_owners(party, sale, moves);
+    if (sale.file.asset.empty() || revises || sale.is_provided) {
         return moves;
     }
     SANQUAN_TRY(require_price_and_term(session, sale, moves));
@@ -220,9 +247,7 @@ Result<SaleMoves> next_moves(const Session& session, const SellingParty& party, 
     SANQUAN_TRY(require_something_to_deliver(session, sale));
     const auto is_ready = [&](const char* step) { return sale.way.is_ready(step); };
     const bool has_grant = !sale.way.grant.empty();
-    if (is_ready("grant")
-            ? !moves.steps.empty()
-            : has_grant && (is_ready("license") || is_ready("aggregate") || is_ready("process"))) {
+    if (is_ready("grant") ? !moves.steps.empty() : has_grant && has_ready_stage(sale)) {
         add_stages(sale, moves);
         // The owners sign these moves anyway, so co-owners are spared another draft.
         if (is_ready("grant") && !sale.way.is_done("process")) {

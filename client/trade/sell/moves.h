@@ -26,6 +26,8 @@ struct SaleTurn {
     SaleMoves moves;
 };
 
+wire::Operation& add_move(SaleMoves& moves, const std::string& step);
+
 // Empty while others must act. kBadRequest for a choice that is still missing.
 Result<SaleMoves> next_moves(const Session& session, const SellingParty& party, const Sale& sale);
 

@@ -18,6 +18,9 @@ Code code_of_conflict(SaleConflict::Kind kind) {
         case kListingEnded:
         case kChangeEnded:
             return Code::kSaleEnded;
+        case kProvisionEnded:
+        case kConsentEnded:
+            return Code::kProvisionEnded;
         case kAssetSold:
             return Code::kAssetSold;
         case kOtherContent:
@@ -109,6 +112,7 @@ Result<SellingParty> load_selling_party(Session& session, const std::string& as)
     const RulesVersion rules = nodes.rules();
     party.has_rules_4 = rules == client::kRulesUnknown || rules >= 4;
     party.has_rules_5 = rules == client::kRulesUnknown || rules >= 5;
+    party.has_rules_6 = rules == client::kRulesUnknown || rules >= 6;
     std::error_code absent;
     // Older rules know no service, so a failure here is no reason to stop.
     if (const auto service = seller::load_published_service(session, as);

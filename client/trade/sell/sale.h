@@ -38,7 +38,10 @@ struct SellingParty {
     bool has_rules_4 = true;
     bool has_rules_5 = true;  // earlier rules know no promise of working days
     std::map<std::string, seller::ObjectStore> stores = {};  // read once, if a sale names one
-    std::string host = {};  // that delivers for it; `server` is then the host's
+    std::string host = {};    // that delivers for it; `server` is then the host's
+    bool has_rules_6 = true;  // earlier rules know no provision
+    std::set<std::string> hosted =
+        {};  // the assets that its host had when a run of `provide` began
 };
 
 constexpr std::uint64_t kAllHistory = std::numeric_limits<std::uint64_t>::max();
@@ -134,6 +137,8 @@ struct SaleConflict {
         kTooManyUncertified,
         kTooManyDrafts,
         kDailyQuotaSpent,
+        kProvisionEnded,
+        kConsentEnded,  // for the party `subject`
     };
 
     Kind kind;
@@ -168,6 +173,26 @@ struct SaleInspection {
     bool is_signed = false;       // by this run
     bool stays_unsigned = false;  // the ledger refused it, or another plan of the asset signs it
     bool has_changed_promise = false;
+};
+
+// What the owners state when they provide a dataset without a price.
+struct ProvisionTerms {
+    std::string way;
+    std::string file;
+    std::string terms_of_use;
+    std::vector<std::string> conditions;
+    std::set<std::string> offices;
+
+    bool operator==(const ProvisionTerms&) const = default;
+};
+
+// What the ledger says about that.
+struct ProvisionState {
+    std::optional<ProvisionTerms> stated;
+    bool is_in_force = false;
+    bool has_ended = false;
+    std::set<std::string> hosts;      // that have the owners' consent
+    std::set<std::string> withdrawn;  // hosts and recipients that have lost it
 };
 
 struct Sale {
@@ -213,6 +238,8 @@ struct Sale {
     std::optional<Error> failure = {};
     std::optional<SaleConflict> conflict = {};  // explains a failure that has no text
     boost::json::object refusal = {};           // the result of the refused operation
+    bool is_provided = false;  // its steps lead to a provision instead of a listing
+    ProvisionState provision = {};
 
     [[nodiscard]] bool is_api() const { return options.api.is_set; }
     [[nodiscard]] bool has_file() const {

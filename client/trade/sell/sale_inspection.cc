@@ -69,6 +69,9 @@ Status check_sold_identifiers(const Session& session, const Sale& sale) {
     // A changed file is not sold by this run; `publish` judges it.
     if (const auto found = unexplained_columns(inside.file, inside.explanations);
         !found.empty() && !sale.is_changed) {
+        if (sale.is_provided) {
+            return fail(Code::kUndeclaredIdentifiers, unexplained_text(session, found));
+        }
         return fail(Code::kUndeclaredIdentifiers,
                     session.say("{0} To sell it as personal data, add {1}.",
                                 "{0}如按个人数据出售，请加 {1}。", unexplained_text(session, found),

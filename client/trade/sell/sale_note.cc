@@ -103,8 +103,8 @@ std::filesystem::path note_of_asset(const SellingParty& party, const std::string
     for (std::filesystem::directory_iterator entry(party.folder / "sales", failed);
          !failed && entry != std::filesystem::directory_iterator(); entry.increment(failed)) {
         const auto note = load_sale_note(entry->path()).value_or(SaleNote());
-        if (note.options.asset.text == asset && note.options.term.is_set &&
-            !note.options.api.is_set) {
+        if (note.options.asset.text == asset &&
+            (note.options.term.is_set || note.options.way.is_set) && !note.options.api.is_set) {
             found = std::max(found, entry->path());
         }
     }
@@ -254,7 +254,7 @@ Status recall_choices(const Session& session, const SellingParty& party, const L
     if (!sale.options.listing.is_stated) {
         recall_plan(found.plans, note, sale);
     }
-    if (!sale.options.plan.is_stated && !sale.options.listing.is_stated) {
+    if (!sale.options.plan.is_stated && !sale.options.listing.is_stated && !sale.is_provided) {
         for (const auto& entry : found.plans) {
             sale.pending_plans.emplace_back(entry.key());
         }

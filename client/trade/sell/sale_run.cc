@@ -15,6 +15,7 @@
 #include "client/trade/sell/grant_plan.h"
 #include "client/trade/sell/later_choices.h"
 #include "client/trade/sell/moves.h"
+#include "client/trade/sell/provision_plan.h"
 #include "client/trade/sell/route_probe.h"
 #include "client/trade/sell/sale_inspection.h"
 #include "client/trade/sell/sale_note.h"
@@ -42,7 +43,8 @@ bool needs_no_waiting(const Sale& sale) {
         return false;
     }
     const bool awaits_offices = sale.options.updates.is_set && awaits_series_approval(sale);
-    return sale.is_stuck() || (sale.way.on_sale && sale.draft.empty() && !awaits_offices);
+    const bool has_arrived = sale.is_provided ? is_provision_complete(sale) : sale.way.on_sale;
+    return sale.is_stuck() || (has_arrived && sale.draft.empty() && !awaits_offices);
 }
 
 // A plan that an earlier run could not list yet goes on beside the sale's own.
@@ -185,7 +187,8 @@ class SaleRun {
             }
             const auto moves = next_moves(session_, party_, sale);
             return moves && !moves->conflict &&
-                   (!moves->operations.empty() || (request_.waits && !sale.listed) ||
+                   (!moves->operations.empty() ||
+                    (request_.waits && !sale.listed && !sale.provision.is_in_force) ||
                     (request_.waits && has_waiting_terms(sale)) ||
                     (is_pending_plan(sale) && states_an_offer(sale)));
         });
@@ -251,7 +254,7 @@ class SaleRun {
         // From here on, what others decide or change stands.
         party_.again = false;
         for (Sale& sale : sales_) {
-            const bool holds_change = sale.listed && waits_for_quota(sale);
+            const bool holds_change = (sale.listed || sale.is_provided) && waits_for_quota(sale);
             if (sale.draft.empty() && !has_waiting_terms(sale) && !holds_change) {
                 for (const auto option : kSaleOptions) {
                     (sale.options.*option).is_stated = false;

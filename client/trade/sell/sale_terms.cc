@@ -11,6 +11,7 @@
 #include "client/trade/sell/api_sale.h"
 #include "client/trade/sell/listing_vat.h"
 #include "client/trade/sell/product_sale.h"
+#include "client/trade/sell/provision_plan.h"
 #include "client/trade/sell/publicity.h"
 #include "client/trade/sell/sale_inspection.h"
 #include "client/trade/sell/sealed_offer.h"
@@ -103,11 +104,10 @@ Status read_terms(Session& session, const SellingParty& party, Sale& sale) {
                            session.directory().parse_money(sale.options.price.text));
         SANQUAN_TRY(session.directory().exponent(price.currency));
         if (price.amount.is_zero()) {
-            return fail(
-                Code::kBadRequest,
-                session.say("the price must be above zero; to give data away, see "
-                            "`sanquan asset channel --help`",
-                            "价格须大于零；如需免费提供，见 `sanquan asset channel --help`"));
+            return fail(Code::kBadRequest,
+                        session.say("the price must be above zero; to give data away, see "
+                                    "`sanquan provide --help`",
+                                    "价格须大于零；如需免费提供，见 `sanquan provide --help`"));
         }
         SANQUAN_TRY(from_json(
             boost::json::object{{"currency", price.currency}, {"amount", price.amount.to_string()}},
@@ -236,7 +236,8 @@ void describe_dataset(const SellingParty& party, Sale& sale) {
                              : "";
     const char* usual_type = sale.is_api() ? "application/json" : "application/octet-stream";
     dataset.set_media_type(type.empty() ? usual_type : type);
-    wire::AccessLevel access = wire::PUBLIC;
+    wire::AccessLevel access =
+        sale.is_provided && !is_opened(sale) ? wire::RESTRICTED_PUBLIC : wire::PUBLIC;
     wire::AccessLevel_Parse(sale.options.access.text, &access);
     dataset.set_access(access);
     dataset.set_real_time(!sale.terms.frequency.empty());
@@ -275,16 +276,26 @@ std::vector<std::string> comma_list(const std::string& text) {
 Status describe_sale(Session& session, const SellingParty& party, Sale& sale) {
     std::string missing;
     const bool is_government = party.record.kind() == api::OrganisationKind::kGovernmentBody;
-    // A government body's data is mostly public data, which the law treats differently, so it must say which it is.
+    // A government body's data is mostly public data, which the law treats differently, so a sale must say which it is.
+    if (sale.is_provided && is_government) {
+        sale.options.source.set_default("PUBLIC_DATA");
+    }
     const SaleOptions& options = sale.options;
     for (const auto& [option, is_needed] :
          {std::pair{&options.sector, true},
-          {&options.price, !sale.is_api() && !options.trial.is_set},
-          {&options.term, true},
+          {&options.price, !sale.is_provided && !sale.is_api() && !options.trial.is_set},
+          {&options.term, !sale.is_provided},
           {&options.source, is_government}}) {
         if (is_needed && !option->is_set) {
             missing.append(" --").append(option->name);
         }
+    }
+    if (!missing.empty() && sale.is_provided) {
+        return fail(
+            Code::kBadRequest,
+            session.say("a new dataset needs{0}. For an entry of your catalogue, give its --title.",
+                        "新的数据集须指定{0}。如目录中已有该条目，请用 --title 给出其名称。",
+                        missing));
     }
     if (!missing.empty() && sale.options.plan.is_stated && !sale.options.sector.is_stated) {
         return fail(Code::kBadRequest,
@@ -332,6 +343,7 @@ Status prepare_sale(Session& session, Ledger& ledger, const SellingParty& party,
                     session.say("--listing needs a registered file; add --asset CODE",
                                 "--listing 只适用于已登记的文件；请加 --asset 资产编码"));
     }
+    SANQUAN_TRY(sale.is_provided ? read_provision_choices(session, sale) : Status());
     SANQUAN_TRY(settle_words(session, sale));
     SANQUAN_TRY(read_terms(session, party, sale));
     SANQUAN_TRY(read_vat_terms(session, party, sale));

@@ -24,6 +24,7 @@
 #include "client/trade/sell/listing_plan.h"
 #include "client/trade/sell/listing_vat.h"
 #include "client/trade/sell/product_sale.h"
+#include "client/trade/sell/provision_plan.h"
 #include "client/trade/sell/publicity.h"
 #include "client/trade/sell/sale_fee.h"
 #include "client/trade/sell/sale_inspection.h"
@@ -43,6 +44,7 @@ namespace json = boost::json;
 
 // BOUND: the weight and the size of one transaction.
 constexpr std::size_t kSalesPerTransaction = 16;
+constexpr std::size_t kJoinedMovesMax = 12;
 constexpr std::chrono::seconds kLaggingNodeWait{10};
 // No grant lasts so long, so the node answers with the latest end of a new one.
 constexpr std::uint64_t kEndlessTermMs = 1'000 * kOfferMs;
@@ -70,6 +72,9 @@ std::string steps_target(const Sale& sale, const SaleTerms& terms) {
     const auto add = [&](const char* name, const std::string& value) {
         target += value.empty() ? "" : name + client::percent_encode(value);
     };
+    if (sale.is_provided) {
+        return target;  // the steps follow the owners' statement
+    }
     if (sale.options.price.is_set) {
         add("&price=", Amount::decode(terms.price.amount()).value_or(Amount()).to_string() + ':' +
                            terms.price.currency());
@@ -204,7 +209,7 @@ Status Selling::read_listing(Sale& sale) {
 
 // A run reads the tariffs once, so that it never signs another fee than the one that it has shown.
 Status Selling::read_tariff(Sale& sale) {
-    if (!party_.has_rules_4 || sale.terms.seller != party_.id) {
+    if (!party_.has_rules_4 || sale.is_provided || sale.terms.seller != party_.id) {
         return {};
     }
     if (!tariffs_) {
@@ -251,6 +256,13 @@ Status Selling::read_effects(Sale& sale) {
 }
 
 Status Selling::read_way(Sale& sale) {
+    if (sale.is_provided) {
+        SANQUAN_TRY_ASSIGN(const auto answer, load_steps(sale, sale.terms));
+        sale.way = read_sale_way(answer);
+        SANQUAN_TRY(read_series(party_, ledger_, sale));
+        note_first_edition(session_, ledger_.time(), sale);
+        return read_provision(ledger_, sale);
+    }
     SANQUAN_TRY(read_listing(sale));
     note_first_edition(session_, ledger_.time(), sale);
     const bool replaces = will_replace_listing(session_, sale);
@@ -300,6 +312,7 @@ Status Selling::read_sale(Sale& sale) {
     sale.file.asset.clear();
     sale.way = {};
     sale.series = {};
+    sale.provision = {};
     sale.is_changed = false;
     sale.listed.reset();
     SANQUAN_TRY(read_product_sources(session_, ledger_, party_, sale));
@@ -410,7 +423,8 @@ Status Selling::send(std::span<SaleTurn> left, std::size_t count) {
 
 Status Selling::send_round(std::span<SaleTurn> left, Progress& progress) {
     const auto may_join = [&](const SaleTurn& turn) {
-        return !turn.sale->failure && !sent_alone_.contains(turn.sale);
+        return !turn.sale->failure && turn.moves.steps.size() <= kJoinedMovesMax &&
+               !sent_alone_.contains(turn.sale);
     };
     while (!left.empty()) {
         std::size_t count = 1;
@@ -447,7 +461,9 @@ Status Selling::advance(std::vector<Sale>& sales) {
                 continue;
             }
             auto moves = sale.failure ? Result<SaleMoves>() : moves_of(sale);
-            if (!moves || sale.signed_steps.size() > kSignedStepsMax) {
+            const std::size_t offices =
+                sale.provision.stated.value_or(ProvisionTerms()).offices.size();
+            if (!moves || sale.signed_steps.size() > kSignedStepsMax + 2 * offices) {
                 SANQUAN_TRY(note_failure(sale, moves ? fail(Code::kBadAnswer, "steps do not end")
                                                      : tl::unexpected(moves.error())));
             } else if (!moves->operations.empty()) {

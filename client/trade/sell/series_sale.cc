@@ -33,8 +33,8 @@ constexpr std::size_t kSoldFileNameBytesMax = 200;
 // DCAT's word. A revision cannot empty a field, so no promise needs a word of its own.
 constexpr const char* kIrregular = "irregular";
 // Catalogues also have words for "never", which must not make a series.
-constexpr auto kIrregularWords =
-    std::to_array<std::string_view>({"IRREGULAR", "AS-NEEDED", "不定期", "不定时", "按需"});
+constexpr auto kIrregularWords = std::to_array<std::string_view>(
+    {"IRREGULAR", "AS-NEEDED", "不定期", "不定期更新", "不定时", "按需"});
 
 std::string frequency_in(const std::string& text) {
     std::string period = imports::forms::usual_period(text).value_or("");
@@ -121,9 +121,9 @@ Status read_series_state(Ledger& ledger, Sale& sale) {
 // An edition passes the same gate as a listing, so it must wait for the certificate and every review.
 bool is_left_to_seller(const SaleWay& way) {
     constexpr auto kSellersSteps = std::to_array<std::string_view>(
-        {"grant", "license", "aggregate", "process", "withdraw", "unpause"});
+        {"grant", "license", "aggregate", "process", "withdraw", "unpause", "consent", "share"});
     for (const auto& step : way.answer.steps()) {
-        if (step.step() == "offer") {
+        if (step.step() == "offer" || step.step() == "channel") {
             break;
         }
         if (step.state() != api::SaleStepState::kDone &&

@@ -10,21 +10,23 @@
 namespace sanquan::imports {
 namespace {
 
-Result<Offers> offers_in(const std::string& csv) {
+Result<Offers> offers_in(const std::string& csv, OfferKind kind = OfferKind::kSale) {
     SANQUAN_TRY_ASSIGN(const auto sheets, read_sheets(csv, "", {}));
-    SANQUAN_TRY_ASSIGN(const auto table, find_offer_table(sheets, "", {}));
+    SANQUAN_TRY_ASSIGN(const auto table, find_offer_table(sheets, "", {}, kind));
     const auto exponent_of = [](const std::string& code) {
         return code == "CNY" || code == "USD" ? Result<unsigned>(2U)
                                               : fail(Code::kBadAmount, "no currency " + code);
     };
     return read_offers(
-        table, {"t.csv", exponent_of, [](const std::string& name) { return name == "sum"; }}, {});
+        table, {"t.csv", exponent_of, [](const std::string& name) { return name == "sum"; }, kind},
+        {});
 }
 
 // Each case has headings, cells, and a part of the options, the doubts or the refusal.
-void check_offers(const std::vector<std::array<const char*, 3>>& cases) {
+void check_offers(const std::vector<std::array<const char*, 3>>& cases,
+                  OfferKind kind = OfferKind::kSale) {
     for (const auto& [headings, cells, expected] : cases) {
-        const auto offers = offers_in(fmt::format("file;{}\nfog.csv;{}\n", headings, cells));
+        const auto offers = offers_in(fmt::format("file;{}\nfog.csv;{}\n", headings, cells), kind);
         std::string said = offers ? "[" : offers.error().context;
         if (offers) {
             for (const auto& [option, value] : offers->rows.at(0).choices) {
@@ -36,6 +38,29 @@ void check_offers(const std::vector<std::array<const char*, 3>>& cases) {
         CHECK_THAT(said, Catch::Contains(expected) && !Catch::Contains("--currency") &&
                              !Catch::Contains("--decimal"));
     }
+}
+
+TEST_CASE("an inventory never opens a row in doubt", "[offers]") {
+    check_offers(
+        {{"开放属性;开放条件;浏览量", "无条件开放;无条件开放;7", "[way=open]"},
+         {"开放类型;开放条件", "依申请开放;仅限科研", "[conditions=仅限科研 way=application]"},
+         {"opening", "On application", "[way=application]"},
+         {"开放属性;共享对象", "无条件共享;交通局", "[share-with=交通局 way=shared]"},
+         {"share_with", "roads", "[share-with=roads way=shared]"},
+         {"开放属性;开放条件", "无条件开放;仅限科研", "bind nobody"},
+         {"开放属性", "待定", "write open"},
+         {"开放属性;是否涉密", "无条件开放;是", "may restrict"},
+         {"对外公开情况", "内部", "may restrict"}},
+        OfferKind::kProvision);
+}
+
+TEST_CASE("an inventory's closed rows, and those without a file, are left out", "[offers]") {
+    const auto offers = offers_in("文件,开放属性\na.csv,不予开放\n,无条件开放\nb.csv,无条件开放\n",
+                                  OfferKind::kProvision);
+    REQUIRE(offers);
+    REQUIRE(offers->rows.size() == 1);
+    CHECK(offers->rows.front().file == "b.csv");
+    CHECK(offers->remarks.size() == 2);
 }
 
 TEST_CASE("a term is read as people write it", "[offers]") {

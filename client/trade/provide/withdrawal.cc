@@ -1,0 +1,87 @@
+#include "client/trade/provide/withdrawal.h"
+
+#include <algorithm>
+
+#include "client/support/answer.h"
+#include "client/trade/sell/provision_plan.h"
+#include "client/trade/sell/sale_records.h"
+#include "ledger/model/provision.h"
+
+namespace sanquan::trade {
+namespace {
+
+wire::Operation statement_ending(const std::string& id, const std::string& reason) {
+    wire::Operation ending;
+    ending.mutable_end_statement()->set_statement(id);
+    ending.mutable_end_statement()->set_reason(reason);
+    return ending;
+}
+
+// SECURITY: of the node's proposal, only the ids of the grants are used.
+void end_holding(const api::DataHolder& holder, const ProvisionWithdrawal& request,
+                 std::vector<wire::Operation>& operations) {
+    operations.push_back(statement_ending(holder.statement(), request.reason));
+    for (const auto& entry : holder.withdrawal()) {
+        if (wire::Operation proposed;
+            read_record(entry.json(), proposed) && proposed.has_revoke_right()) {
+            proposed.mutable_revoke_right()->set_reason(request.reason);
+            operations.push_back(proposed);
+        }
+    }
+}
+
+}  // namespace
+
+Result<std::vector<wire::Operation>> plan_withdrawal(const Session& session, Ledger& ledger,
+                                                     const ProvisionWithdrawal& request) {
+    const std::string path = "/v1/assets/" + client::percent_encode(request.asset);
+    SANQUAN_TRY_ASSIGN(const auto steps, api::AssetSteps::read(ledger.get(path + "/steps")));
+    auto terms = provision_in(steps).stated;
+    std::vector<wire::Operation> operations;
+    if (request.party.empty()) {
+        SANQUAN_TRY_ASSIGN(const auto earlier,
+                           load_statements(ledger, "asset/" + request.asset, kProvisionForm, ""));
+        if (earlier.empty()) {
+            return fail(
+                Code::kNotFound,
+                session.say(
+                    "you have not provided {0}. If its channel was set by hand, see `sanquan asset "
+                    "channel --help`",
+                    "贵方未曾提供 {0}。如其渠道系手工设置，见 `sanquan asset channel --help`",
+                    request.asset));
+        }
+        return terms ? std::vector{statement_ending(steps.provision().statement(), request.reason)}
+                     : operations;
+    }
+    SANQUAN_TRY_ASSIGN(const auto holders, load_list(ledger, path + "/holders?limit=200",
+                                                     &api::DataHolderPage::holders, kEveryPage));
+    bool is_known = false;
+    for (const auto& holder : holders) {
+        is_known = is_known || holder.holder() == request.party;
+        if (holder.holder() == request.party && holder.ended_ms() == 0) {
+            end_holding(holder, request, operations);
+        }
+    }
+    // Any host may hold open data, so the end of its consent alone would not stop it.
+    SANQUAN_TRY_ASSIGN(const auto service,
+                       api::ServiceAnswer::read(ledger.get("/v1/services/" + ledger.member().id)));
+    if (service.host() == request.party &&
+        std::ranges::count(service.hosted_assets(), request.asset) > 0) {
+        wire::EndHosting& ending = *operations.emplace_back().mutable_end_hosting();
+        ending.set_asset(request.asset);
+    }
+    if (terms && terms->offices.erase(request.party) > 0) {
+        operations.push_back(provision_statement(request.asset, *terms));
+    }
+    if (operations.empty() && !is_known) {
+        return fail(
+            Code::kNotFound,
+            session.say(
+                "you have given {0} no access of its own; see `sanquan asset holders {1} --as {2}`",
+                "贵方未曾单独授予 {0} 访问权；见 `sanquan asset holders {1} --as {2}`",
+                request.party, request.asset, ledger.member().id));
+    }
+    return operations;
+}
+
+}  // namespace sanquan::trade

@@ -1,0 +1,76 @@
+"""`sanquan provide` for an office without a server. tests/unit/import/offer_table_test.cc has the spellings of an inventory."""
+
+from typing import Any
+
+from network import expect, wait_for
+from trade_fixture import Trade
+
+OFFICE, NEIGHBOUR, HOST = "leading-group", "informatisation-authority", "data-exchange"
+INVENTORY = ("provide", "--table", "inventory.csv", "--sector", "Tourism", "--host", HOST)
+
+
+def write_inventory(trade: Trade, name: str, count: int) -> None:
+    """The rows take turns in the three ways."""
+    ways = ("无条件开放,,", f"有条件开放,{'仅限科研；' * 40},", f"不予开放,,{NEIGHBOUR}")
+    rows = ["文件,名称,开放属性,开放条件,共享对象"]
+    for number in range(count):
+        (trade.home(OFFICE) / f"{name}{number}.csv").write_text(f"spot,visitors\n{name},{number}\n")
+        rows.append(f"{name}{number}.csv,{name}{number},{ways[number % 3]}")
+    (trade.home(OFFICE) / "inventory.csv").write_text("\n".join(rows) + "\n")
+
+
+def approve_all(trade: Trade) -> None:
+    for office in ("secrecy-authority", "sector-authority"):
+        trade.run(office, "approve", "--all", "--from", OFFICE, "--yes")
+
+
+def settle(trade: Trade, *command: str) -> list[dict[str, Any]]:
+    """Repeats a command and the offices' answers until every dataset is provided."""
+    def attempt() -> list[dict[str, Any]]:
+        approve_all(trade)
+        datasets: list[dict[str, Any]] = trade.answer(OFFICE, *command)["datasets"]
+        return datasets if all(one["provided"] for one in datasets) else []
+    return list(wait_for("every dataset is provided", attempt, seconds=120, poll_seconds=1))
+
+
+def provide_inventory(bin_dir: str) -> None:
+    """A repeated table signs nothing, and undoes no withdrawal. An imported entry is not registered twice."""
+    with Trade(bin_dir) as trade:
+        trade.serve("--host", alias=HOST)
+        home = trade.home(OFFICE)
+        write_inventory(trade, "spots", 6)
+        (home / "catalogue.csv").write_text("名称,开放属性\nspots0,无条件开放\n")
+        trade.run(OFFICE, "import", "catalogue", "catalogue.csv", "--owner", OFFICE, "--sector", "Tourism")
+        first = trade.answer(OFFICE, *INVENTORY)["datasets"]
+        expect(f"only the imported entry is not registered: {first}", ["register" in one["signed"] for one in first] == [False] + [True] * 5)
+        datasets = settle(trade, *INVENTORY)
+        expect(f"only open data has an address: {datasets}", ["address" in one for one in datasets] == [True, False, False] * 2)
+        expect("a repeat signs nothing", not any(one["signed"] for one in trade.answer(OFFICE, *INVENTORY)["datasets"]))
+
+        def fetched(number: int) -> str:
+            copy = trade.home(NEIGHBOUR) / f"{trade.reference()}.csv"
+            trade.run(NEIGHBOUR, "fetch", datasets[number]["asset"], "-o", copy, code=None)
+            return copy.read_text() if copy.exists() else ""
+
+        wait_for("the neighbour has the shared file", lambda: fetched(2) == (home / "spots2.csv").read_text())
+        trade.run(OFFICE, "provide", "--asset", "spots1", "--terms-of-use", "CC BY 4.0")
+        listed = trade.answer(OFFICE, "provide", "--list")["datasets"]
+        expect(f"the host reports the download: {listed}", [one["downloads"] for one in listed] == list("001000"))
+        expect("new terms keep the long conditions", (listed[1]["terms"], listed[1]["conditions"].count("仅限科研")) == ("CC BY 4.0", 40))
+
+        (home / "spots0.csv").write_text("spot,visitors\nLake,11\n")
+        expect("a changed file leads to publish", "sanquan publish" in trade.run(OFFICE, "provide", "spots0.csv", code=3).stdout)
+        trade.run(OFFICE, "publish", "spots0", "spots0.csv")
+        approve_all(trade)
+        wait_for("the correction is delivered", lambda: "Lake,11" in fetched(0))
+
+        for words in (("spots3",), ("spots2", "--party", NEIGHBOUR)):
+            outcomes = [trade.answer(OFFICE, "provide", "--withdraw", *words)["outcome"] for _ in range(2)]
+            expect(f"a withdrawal is safe to repeat: {outcomes}", outcomes == ["withdrawn", "repeated"])
+        expect("the table does not undo them", trade.run(OFFICE, *INVENTORY, code=3).stdout.count("--again") == 2)
+        expect("neither is delivered", not fetched(2) and not fetched(3))
+        settle(trade, *INVENTORY, "--again")
+        wait_for("--again restores both", lambda: fetched(2) and fetched(3))
+
+
+CASES = [provide_inventory]
