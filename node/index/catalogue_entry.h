@@ -14,6 +14,7 @@ struct CatalogueEntry {
     wire::AssetRecord asset;
     wire::DatasetRecord registration;
     wire::DatasetDetailsRecord current;
+    bool is_on_application = false;  // set only for the search
 
     [[nodiscard]] const wire::Dataset& dataset() const { return registration.dataset(); }
     [[nodiscard]] const wire::DatasetDetails& details() const { return current.details(); }

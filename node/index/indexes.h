@@ -9,6 +9,7 @@
 #include "node/index/history_index.h"
 #include "node/index/history_pace.h"
 #include "node/index/search_index.h"
+#include "node/index/provision_index.h"
 #include "node/index/shop_index.h"
 
 namespace sanquan::node {
@@ -27,6 +28,7 @@ class Indexes {
     [[nodiscard]] AlertIndex& alerts() { return alerts_; }
     [[nodiscard]] SearchIndex& search() { return search_; }
     [[nodiscard]] ShopIndex& shop() { return shop_; }
+    [[nodiscard]] ProvisionIndex& provisions() { return provisions_; }
 
   private:
     Follower follower_;
@@ -35,6 +37,7 @@ class Indexes {
     AlertIndex alerts_;
     SearchIndex search_;
     ShopIndex shop_;
+    ProvisionIndex provisions_;
 };
 
 }  // namespace sanquan::node

@@ -91,11 +91,12 @@ Status SearchTable::put(const std::vector<CatalogueEntry>& entries) {
         Row row;
         entry.code.copy(row.code.data(), row.code.size());
         row.is_open = entry.asset.access() == wire::PUBLIC;
+        row.is_in_public_terms = row.is_open || entry.is_on_application;
         row.revisions = entry.current.revisions();
         set_facets(row, entry);
         if (const auto known = row_of_.find(row.code); known != row_of_.end()) {
             Row& old = rows_[known->second];
-            if (old.revisions == row.revisions && old.is_open == row.is_open) {
+            if (old.revisions == row.revisions && old.is_in_public_terms == row.is_in_public_terms) {
                 old = std::move(row);
                 continue;
             }
@@ -105,7 +106,7 @@ Status SearchTable::put(const std::vector<CatalogueEntry>& entries) {
             const Bytes posting =
                 index_keys::with_number({}, (rows_.size() - first) << 1U | where, 2);
             for (const std::string& term : terms_of(text)) {
-                Bytes& list = postings[(row.is_open ? kOpenTerms : kClosedTerms) + term];
+                Bytes& list = postings[(row.is_in_public_terms ? kOpenTerms : kClosedTerms) + term];
                 if (!list.ends_with(posting)) {
                     list += posting;
                 }
@@ -191,7 +192,7 @@ Result<std::vector<Relevance>> SearchTable::match(const SearchQuestion& question
 
 bool SearchTable::is_hit(std::size_t row, Relevance match, const SearchQuestion& question) const {
     return match != Relevance::kNone && rows_[row].is_current &&
-           (rows_[row].is_open || question.sees_closed);
+           (rows_[row].is_open || question.sees_closed || (rows_[row].is_in_public_terms && question.sees_on_application));
 }
 
 void SearchTable::add_counts(const std::vector<std::uint32_t>& counts, SearchResult& result) const {

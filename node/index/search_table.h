@@ -36,6 +36,7 @@ struct SearchQuestion {
     std::vector<FacetValue> filters;
     std::optional<std::vector<std::string>> among;  // the only codes that may match
     bool sees_closed = false;
+    bool sees_on_application = false;  // as the shop does, whatever the access level
     std::string cursor;  // empty, or the last hit's rank (one digit) and asset code
     std::size_t limit = 1;
     bool wants_all = false;  // every match, in code order, without filters, pages or counts
@@ -73,6 +74,7 @@ class SearchTable {
         PackedCode code{};
         bool is_current = true;
         bool is_open = false;
+        bool is_in_public_terms = false;  // open, or on application
         bool is_withdrawn = false;
         std::uint32_t revisions = 0;
         std::vector<std::uint32_t> values;  // numbers from `values_`

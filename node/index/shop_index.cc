@@ -1,8 +1,5 @@
 #include "node/index/shop_index.h"
 
-#include <set>
-#include <string_view>
-
 #include "contracts/core/checks.h"
 #include "contracts/core/records.h"
 #include "contracts/market/listings/plans.h"
@@ -10,22 +7,12 @@
 #include "contracts/odrl/odrl_usable.h"
 #include "ledger/model/policy_keys.h"
 #include "ledger/model/state_keys.h"
-#include "node/index/state_range.h"
+#include "contracts/rights/rights_query.h"
+#include "ledger/model/asset_code.h"
+#include "node/reports/provided.h"
 
 namespace sanquan::node {
 namespace {
-
-// BOUND: for one question. With more writes than these in the log, it is cheaper to read the listings again.
-constexpr std::size_t kShopListingsReadMax = 20'000;
-constexpr std::size_t kShopWritesReadMax = 50'000;
-constexpr std::size_t kShopListingsPerRange = 1'000;
-
-void add_written(const StateWrites& writes, std::string_view prefix, std::set<std::string>& names) {
-    for (auto write = writes.lower_bound(prefix);
-         write != writes.end() && write->first.starts_with(prefix); ++write) {
-        names.insert(write->first.substr(prefix.size()));
-    }
-}
 
 ShopRow make_shop_row(const StateSnapshot& state, const wire::ListingRecord& listing) {
     const ReadView& view = *state.view;
@@ -55,14 +42,21 @@ ShopRow make_shop_row(const StateSnapshot& state, const wire::ListingRecord& lis
 
 }  // namespace
 
-Status ShopIndex::walk(bool only_public, const Visitor& visit) {
+ShopIndex::ShopIndex(const LedgerService& ledger)
+    : ledger_(ledger),
+      keys_(ledger, {.listed = {"listing/", keys::channel("")},
+                     .watched = {"listing/", "asset/", "dataset/", keys::channel(""),
+                                 keys::statements(reports::kPublicListingForm, "asset/"),
+                                 keys::statements(kProvisionForm, "asset/")},
+                     .read = std::bind_front(&ShopIndex::read, this),
+                     .clear = [this] {
+                         rows_.clear();
+                         datasets_.clear();
+                     }}) {}
+
+Status ShopIndex::walk(bool only_public, const Visitor& visit, bool with_datasets) {
     const std::lock_guard lock(mutex_);
-    // SECURITY: older rows would still count a listing that has just been hidden.
-    if (!read_to_ && !follow_changes(ledger_.state().height)) {
-        rows_.clear();
-        read_to_ = Bytes();
-    }
-    if (read_to_ && !read_listings()) {
+    if (!keys_.catch_up()) {
         return fail(Code::kTimeout, "the node is reading the listings; ask again shortly");
     }
     const StateSnapshot state = ledger_.state();
@@ -75,59 +69,40 @@ Status ShopIndex::walk(bool only_public, const Visitor& visit) {
             }
         }
     }
+    if (with_datasets) {
+        for (const auto& [asset, row] : datasets_) {
+            visit(asset, asset, row);
+        }
+    }
     return {};
 }
 
-bool ShopIndex::follow_changes(Height head) {
-    if (level_ >= head) {
-        return true;
+void ShopIndex::read(const StateSnapshot& state, const Bytes& key, const Bytes& value) {
+    if (key.starts_with("listing/")) {
+        put(state, value);
+        return;
     }
-    const Bytes statements = keys::statements(reports::kPublicListingForm, "asset/");
-    std::set<std::string> listings;
-    std::set<std::string> assets;
-    std::size_t read = 0;
-    Height reached = level_;
-    const Status walked =
-        ledger_.walk_changes(level_.next(), [&](Height height, const StateWrites& writes) {
-            add_written(writes, "listing/", listings);
-            add_written(writes, "asset/", assets);
-            add_written(writes, "dataset/", assets);
-            add_written(writes, statements, assets);
-            read += writes.size() + 1;
-            reached = height;
-            return Result<bool>(height < head && read < kShopWritesReadMax);
-        });
-    if (!walked || reached < head) {
-        return false;
-    }
-    const StateSnapshot state = ledger_.state();
-    for (const std::string& id : listings) {
-        put(state, state.view->get(keys::listing(id)).value_or(Bytes()));
-    }
-    for (const std::string& asset : assets) {
-        read_again(state, asset);
-    }
-    level_ = reached;
-    return true;
+    const std::string asset = key.substr(key.rfind('/') + 1);
+    read_again(state, asset);
+    put_dataset(state, asset);
 }
 
-// What changes meanwhile is left to follow_changes, which starts at the height of the first range.
-bool ShopIndex::read_listings() {
-    const bool is_resumed = read_to_ != Bytes();
-    for (std::size_t read = 0; read_to_ && read < kShopListingsReadMax;
-         read += kShopListingsPerRange) {
-        const StateRange range = read_range(ledger_, "listing/", *read_to_, kShopListingsPerRange);
-        if (read_to_->empty()) {
-            level_ = range.state.height;
-        }
-        for (const auto& record : range.records) {
-            put(range.state, record.second);
-        }
-        read_to_ = range.records.size() < kShopListingsPerRange
-                       ? std::nullopt
-                       : std::optional(range.records.back().first);
+void ShopIndex::put_dataset(const StateSnapshot& state, const std::string& asset) {
+    const ReadView& view = *state.view;
+    datasets_.erase(asset);
+    if (!contracts::exists(view, keys::channel(asset))) {
+        return;
     }
-    return !read_to_ && (!is_resumed || follow_changes(ledger_.state().height));
+    const auto block = contracts::block_on(view, ledger_.chain(), state.height.next(), state.time);
+    const auto provision = reports::provision_of(view, contracts::question_context(block), asset);
+    if (provision && reports::is_in_shop(*provision)) {
+        const auto entry = contracts::peek<wire::DatasetRecord>(view, keys::dataset(asset));
+        ShopRow& row = datasets_[asset];
+        row.sector = sector_of(asset);
+        row.created_ms = provision->made_ms;
+        row.frequency = reports::provided_frequency(contracts::or_blank(entry)->dataset());
+        row.way = provision->way;
+    }
 }
 
 void ShopIndex::put(const StateSnapshot& state, const Bytes& value) {

@@ -1,6 +1,4 @@
-// The listings whose status is LISTED, one short row each, in memory. Thread-safe.
-//
-// Each question brings the rows level with the ledger by a bounded amount of work, so a node that nobody asks pays nothing.
+// The listings whose status is LISTED, and the datasets that are open or on application, one short row each, in memory. Thread-safe.
 #pragma once
 
 #include <cstddef>
@@ -13,6 +11,8 @@
 
 #include "ledger/base/amount.h"
 #include "node/ledger_service.h"
+#include "node/index/followed_keys.h"
+#include "ledger/model/provision.h"
 #include "node/reports/public_listing.h"
 
 namespace sanquan::node {
@@ -26,6 +26,7 @@ struct ShopRow {
     std::string currency;   // empty if all of these are free
     std::string frequency;  // a subscription's period or "irregular"; otherwise "once" or "calls"
     bool is_trial = false;
+    std::optional<ProvisionWay> way = {};  // none for a listing
 };
 
 class ShopIndex {
@@ -33,25 +34,24 @@ class ShopIndex {
     using Visitor =
         std::function<void(const std::string& asset, const std::string& listing, const ShopRow&)>;
 
-    explicit ShopIndex(const LedgerService& ledger) : ledger_(ledger) {}
+    explicit ShopIndex(const LedgerService& ledger);
 
     // Visits the listings that have not expired, in the order of their assets' codes. The rows cover every block before
     // the call. kTimeout while they are read from a large state.
-    Status walk(bool only_public, const Visitor& visit);
+    // With `with_datasets`, the provided datasets follow, with their codes in place of a listing's id.
+    Status walk(bool only_public, const Visitor& visit, bool with_datasets = false);
 
   private:
-    // Each returns whether the rows are complete.
-    bool follow_changes(Height head);
-    bool read_listings();
-
+    void read(const StateSnapshot& state, const Bytes& key, const Bytes& value);
+    void put_dataset(const StateSnapshot& state, const std::string& asset);
     void put(const StateSnapshot& state, const Bytes& value);
     void read_again(const StateSnapshot& state, const std::string& asset);
 
     const LedgerService& ledger_;
     std::mutex mutex_;                                            // guards what follows
     std::map<std::string, std::map<std::string, ShopRow>> rows_;  // by asset and listing
-    Height level_;                            // the rows have the changes up to this block
-    std::optional<Bytes> read_to_ = Bytes();  // the last listing's key, until all have been read
+    std::map<std::string, ShopRow> datasets_;
+    FollowedKeys keys_;
 };
 
 }  // namespace sanquan::node

@@ -19,6 +19,7 @@ namespace sanquan::reports {
 
 enum class Duty : std::uint8_t {
 #define SANQUAN_DUTY(Name, ...) k##Name,
+#include "ledger/codec/state_policy.pb.h"
 #include "node/reports/duties.def"
 #undef SANQUAN_DUTY
 };
@@ -124,6 +125,8 @@ void add_complaint_duties(Agenda& agenda, const wire::OrderRecord& order);
 Status add_party_duties(Agenda& agenda);
 // Statements that want an answer or end soon.
 Status add_statement_duties(Agenda& agenda);
+// Applications for data, and news of provided data. Returns false for a statement about anything else.
+bool add_provision_duties(Agenda& agenda, const wire::StatementRecord& statement);
 // Appeals against stops, and answers that await an office.
 Status add_stop_duties(Agenda& agenda);
 // Overdue series, and editions that wait or were stopped. It reads the notes of the walks above.

@@ -1,4 +1,6 @@
 // What assets need from authorities, and what their owners and users must not miss.
+#include <algorithm>
+
 #include "contracts/assets/office_limits.h"
 #include "contracts/core/checks.h"
 #include "contracts/core/rules.h"
@@ -15,6 +17,8 @@
 #include "node/reports/holding_duties.h"
 #include "node/reports/owner_notices.h"
 #include "node/reports/steps/rehearsal.h"
+#include "contracts/policy/provision.h"
+#include "ledger/model/policy_keys.h"
 #include "node/reports/steps/series_facts.h"
 
 namespace sanquan::reports {
@@ -202,6 +206,29 @@ struct AssetCase {
         }
     }
 
+    // The authority can approve once the data is reviewed, so its time runs from then at the earliest.
+    void add_provision() const {
+        const wire::ReviewMark* mark = contracts::find_review(asset, wire::SECRECY);
+        if (asset.stage() < wire::PROCESSED || mark == nullptr || !mark->passed()) {
+            return;
+        }
+        const auto provision = contracts::find_provision(agenda.state, agenda.source.context, code);
+        if (!provision || !provision->awaits_authority) {
+            return;
+        }
+        const auto review = contracts::peek<wire::ReviewRecord>(
+            agenda.state, keys::review(code, contracts::name_of(mark->kind()), mark->sector()));
+        const std::uint64_t asked_ms = std::max(provision->made_ms, contracts::or_blank(review)->time_ms());
+        Item about = item(office_deadline(agenda.source, asked_ms).value);
+        about.key = keys::statement(provision->statement);
+        const auto may_approve = [&](const contracts::Context& office) {
+            return assessor(agenda.state, office, code, asset).passed();
+        };
+        for (const std::string& office : deciders(may_approve)) {
+            agenda.add(Duty::kProvision, office, about);
+        }
+    }
+
     void add_open_objection(const std::string& objector,
                             const wire::ObjectionRecord& objection) const {
         const std::string& supervisor = agenda.governance.informatisation_authority();
@@ -290,6 +317,7 @@ Status add_asset_duties(Agenda& agenda) {
             matter.add_registration();
             matter.add_reviews(secrecy, security);
             matter.add_series_approval(secrecy);
+            matter.add_provision();
         }
     };
     SANQUAN_TRY(agenda.source.each<wire::AssetRecord>("asset/", add_asset));

@@ -3,6 +3,7 @@
 
 #include "node/reports/census.h"
 #include "node/reports/figures.h"
+#include "node/reports/obtainable.h"
 #include "node/reports/reports.h"
 
 namespace sanquan::reports {
@@ -30,7 +31,7 @@ std::vector<Cell> with_share(std::vector<Cell> row, const Datasets& count) {
 
 }  // namespace
 
-Result<Tables> catalogue(const Source& source, const Options& /*options*/) {
+Result<Tables> catalogue(const Source& source, const Options& options) {
     SANQUAN_TRY_ASSIGN(const auto counts, count_datasets(source));
     Table sectors = with_share_columns({"sectors",
                                         "分行业目录",
@@ -38,6 +39,10 @@ Result<Tables> catalogue(const Source& source, const Options& /*options*/) {
                                          {"name", "名称"},
                                          {"registered", "已登记", kNumber},
                                          {"active", "有效数据集", kNumber}}});
+    ObtainableCensus census;
+    if (options.counts_obtainable) {
+        SANQUAN_TRY_ASSIGN(census, count_obtainable(source));
+    }
     Datasets all;
     for (const auto& [sector, count] : counts) {
         sectors.rows.push_back(with_share(
@@ -53,12 +58,18 @@ Result<Tables> catalogue(const Source& source, const Options& /*options*/) {
                                         {"active", "有效数据集", kNumber},
                                         {"target", "目标", kNumber},
                                         {"missing", "尚缺", kNumber}}});
+    const std::uint64_t reached = options.counts_obtainable ? census.all.by_public() : all.active;
     totals.rows.push_back(with_share(
-        {all.registered, all.active, kDatasetsTarget, shortfall(all.active, kDatasetsTarget)},
+        {all.registered, all.active, kDatasetsTarget, shortfall(reached, kDatasetsTarget)},
         all));
     totals.columns.push_back({"target_percent", "目标占比（%）", kNumber});
     totals.rows.back().emplace_back(kRealTimePercentTarget);
-    return Tables{totals, sectors};
+    if (!options.counts_obtainable) {
+        return Tables{totals, sectors};
+    }
+    totals.columns.push_back({"obtainable", "公众可获取", kNumber});
+    totals.rows.back().emplace_back(reached);
+    return Tables{totals, sectors, census.by_sector()};
 }
 
 }  // namespace sanquan::reports

@@ -21,6 +21,7 @@ struct Options {
     bool is_net =
         false;  // allows for refunds, other sources and repeated editions, unlike the released tables
     bool by_month = false;
+    bool counts_obtainable = false;  // judges by files, where the released tables count entries
 };
 
 // Volume, value, prices, top traders and refusals.

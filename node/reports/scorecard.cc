@@ -1,4 +1,4 @@
-// The report `scorecard`. Any change to a weight or a measure needs a new kFormulaVersion.
+// The report `scorecard`. Any change to a weight or a measure needs a new version of the formula.
 #include <algorithm>
 #include <map>
 #include <set>
@@ -9,12 +9,14 @@
 #include "node/reports/census.h"
 #include "node/reports/figures.h"
 #include "node/reports/journal/row_table.h"
+#include "node/reports/obtainable.h"
 #include "node/reports/reports.h"
 
 namespace sanquan::reports {
 namespace {
 
-constexpr std::uint64_t kFormulaVersion = 1;
+constexpr std::uint64_t kFormulaOfEntries = 1;
+constexpr std::uint64_t kFormulaOfFiles = 2;
 constexpr std::uint64_t kDatasetsPerSector = kDatasetsTarget / kPlatformsTarget;
 
 struct Service {
@@ -37,14 +39,16 @@ std::uint64_t platform_score(const Service& service) {
            points(30, shortfall(service.complaints, service.delivered), service.delivered);
 }
 
-std::uint64_t authority_score(const Datasets& count, std::uint64_t live_platforms) {
-    return points(40, count.active, kDatasetsPerSector) +
+std::uint64_t authority_score(const Datasets& count, std::uint64_t datasets, const Obtainable& provided, std::uint64_t live_platforms) {
+    const std::uint64_t matters = count.registered + provided.applications;
+    return points(40, datasets, kDatasetsPerSector) +
            points(20, count.real_time * 100, count.active * kRealTimePercentTarget) +
            points(20, live_platforms, 1) +
-           points(20, count.registered - count.overdue, count.registered);
+           points(20, matters - count.overdue - provided.overdue, matters);
 }
 
-Table formula_table() {
+Table formula_table(bool counts_files) {
+    const std::uint64_t version = counts_files ? kFormulaOfFiles : kFormulaOfEntries;
     Table table{"formula",
                 "评分公式",
                 {{"version", "版本", kNumber},
@@ -54,15 +58,15 @@ Table formula_table() {
     const Cell platform("platform", "平台公司");
     const Cell authority("authority", "行业主管部门");
     table.rows = {
-        {kFormulaVersion, platform, "30", Cell("listed / 10", "挂牌资产 ÷ 10")},
-        {kFormulaVersion, platform, "40",
+        {version, platform, "30", Cell("listed / 10", "挂牌资产 ÷ 10")},
+        {version, platform, "40",
          Cell("settled / (settled + refunded)", "结算 ÷（结算 + 退款）")},
-        {kFormulaVersion, platform, "30", Cell("1 - complaints / delivered", "1 − 投诉 ÷ 交付")},
-        {kFormulaVersion, authority, "40", Cell("active / 10", "有效数据集 ÷ 10")},
-        {kFormulaVersion, authority, "20", Cell("real-time share / 60%", "实时占比 ÷ 60%")},
-        {kFormulaVersion, authority, "20", Cell("has a live platform", "有在营平台")},
-        {kFormulaVersion, authority, "20",
-         Cell("1 - overdue / registered", "1 − 逾期未发证 ÷ 已登记")}};
+        {version, platform, "30", Cell("1 - complaints / delivered", "1 − 投诉 ÷ 交付")},
+        {version, authority, "40", counts_files ? Cell("obtainable / 10", "公众可获取的数据集 ÷ 10") : Cell("active / 10", "有效数据集 ÷ 10")},
+        {version, authority, "20", Cell("real-time share / 60%", "实时占比 ÷ 60%")},
+        {version, authority, "20", Cell("has a live platform", "有在营平台")},
+        {version, authority, "20",
+         counts_files ? Cell("1 - overdue certificates and answers / (registered + applications)", "1 − 逾期未发证及未答复 ÷（已登记 + 申请数）") : Cell("1 - overdue / registered", "1 − 逾期未发证 ÷ 已登记")}};
     return table;
 }
 
@@ -125,7 +129,7 @@ Table platform_scores(const Reader& reader, const Services& services) {
 
 }  // namespace
 
-Result<Tables> scorecard(const Source& source, const Options& /*options*/) {
+Result<Tables> scorecard(const Source& source, const Options& options) {
     SANQUAN_TRY_ASSIGN(const Services services, measure_services(source));
     SANQUAN_TRY_ASSIGN(auto counts, count_datasets(source));
     std::map<std::string, std::uint64_t> live;
@@ -142,14 +146,27 @@ Result<Tables> scorecard(const Source& source, const Options& /*options*/) {
                        {"active", "有效数据集", kNumber},
                        {"real_time", "实时数据集", kNumber},
                        {"platforms", "在营平台", kNumber}}};
+    const bool counts_files = options.counts_obtainable;
+    ObtainableCensus census;
+    Tables tables;
+    if (counts_files) {
+        SANQUAN_TRY_ASSIGN(census, count_obtainable(source));
+        tables.push_back(census.by_sector());
+        authorities.columns.push_back({"obtainable", "公众可获取", kNumber});
+        authorities.columns.push_back({"overdue_applications", "逾期未答复", kNumber});
+    }
     const auto score = [&](const std::string& code, const wire::SectorRecord& sector) {
         const Datasets& count = counts[code];
+        const Obtainable& provided = census.sectors[code];
+        const std::uint64_t datasets = counts_files ? provided.by_public() : count.active;
         authorities.rows.push_back(
-            {code, sector.lead(), hundredths(authority_score(count, live[code])), count.registered,
-             count.overdue, count.active, count.real_time, live[code]});
+            {code, sector.lead(), hundredths(authority_score(count, datasets, provided, live[code])), count.registered,
+             count.overdue, count.active, count.real_time, live[code], datasets, provided.overdue});
+        authorities.rows.back().resize(authorities.columns.size());
     };
     SANQUAN_TRY(source.each<wire::SectorRecord>("sector/", score));
-    return Tables{platform_scores(source.reader, services), authorities, formula_table()};
+    tables.insert(tables.end(), {platform_scores(source.reader, services), authorities, formula_table(counts_files)});
+    return tables;
 }
 
 }  // namespace sanquan::reports

@@ -189,6 +189,9 @@ Status add_statement_duties(Agenda& agenda) {
     Status gathered;
     SANQUAN_TRY(agenda.source.each<wire::StatementRecord>(
         "statement/", [&](const std::string& /*id*/, const wire::StatementRecord& record) {
+            if (add_provision_duties(agenda, record)) {
+                return;
+            }
             if (record.terms().due_ms() == 0 &&
                 !agenda.ends_soon(record.terms().valid_until_ms())) {
                 return;

@@ -14,6 +14,7 @@
 #include "node/reports/census.h"
 #include "node/reports/reports.h"
 #include "node/reports/statement_rows.h"
+#include "node/reports/obtainable.h"
 #include "node/reports/steps/series_facts.h"
 
 namespace sanquan::reports {
@@ -169,6 +170,26 @@ Status add_company_targets(const Source& source, Table& goals) {
     return {};
 }
 
+// An entry without a file opens nothing, so the first row, which counts entries, gives up its target.
+Status lead_with_obtainable(const Source& source, Tables& tables) {
+    SANQUAN_TRY_ASSIGN(const ObtainableCensus census, count_obtainable(source));
+    const Obtainable& all = census.all;
+    const auto figure = [](const Cell& measure, const Cell& name, const Cell& count) {
+        return std::vector<Cell>{measure, name, count, Cell(), Cell(), Cell()};
+    };
+    auto& rows = tables.front().rows;
+    rows[0] = figure(rows[0][0], rows[0][1], rows[0][2]);
+    rows.insert(rows.begin(),
+        {{"obtainable", Cell("Datasets that the public can obtain", "公众可获取的数据集"), all.by_public(), kDatasetsTarget, yes_or_no(all.by_public() >= kDatasetsTarget), Cell()},
+         figure("open", Cell("Open to everybody", "无条件开放"), all.open),
+         figure("application", Cell("Open on application", "有条件开放"), all.on_application),
+         figure("shared", Cell("Shared between offices", "部门间共享"), all.shared),
+         figure("overdue-applications", Cell("Overdue applications", "逾期未答复的申请"), all.overdue)});
+    tables.push_back(census.by_sector());
+    tables.insert(tables.end(), census.overdue.begin(), census.overdue.end());
+    return {};
+}
+
 }  // namespace
 
 Result<Tables> targets(const Source& source, const Options& options) {
@@ -219,6 +240,9 @@ Result<Tables> targets(const Source& source, const Options& options) {
     }
     if (options.is_net) {
         tables.push_back(std::move(repeats));
+    }
+    if (options.counts_obtainable) {
+        SANQUAN_TRY(lead_with_obtainable(source, tables));
     }
     return tables;
 }

@@ -10,6 +10,7 @@
 #include "ledger/crypto/digest.h"
 #include "ledger/model/asset_code.h"
 #include "ledger/model/dataset_rules.h"
+#include "node/gateway/catalogue/dcat_ap.h"
 #include "ledger/model/day_span.h"
 
 namespace sanquan::node {
@@ -81,6 +82,10 @@ json::value resource(const std::string& text) {
     }
     const std::string iri = iri_of(text);
     return iri.empty() ? json::object{{"rdfs:label", text}} : json::object{{"@id", iri}};
+}
+
+json::value media_type_node(const std::string& type) {
+    return resource(type.empty() ? "" : "https://www.iana.org/assignments/media-types/" + type);
 }
 
 json::value date_literal(const std::string& date) {
@@ -164,14 +169,13 @@ json::object json_ld_dataset(const std::string& chain, const CatalogueEntry& ent
     const wire::DatasetDetails& details = entry.details();
     const std::string licence = either(details.license_text(), dataset.license());
     const auto file_node = [&](const wire::Distribution& file) {
-        const std::string& type = file.media_type();
         return stated(
             {{"@type", "dcat:Distribution"},
              {"dct:title", file.title()},
              {"dcat:downloadURL", resource(file.download_url())},
              {"dcat:accessURL", resource(either(file.access_url(), file.download_url()))},
              {"dcat:mediaType",
-              resource(type.empty() ? "" : "https://www.iana.org/assignments/media-types/" + type)},
+              media_type_node(file.media_type())},
              {"dct:format", resource(file.format())},
              {"dct:license", resource(either(file.license(), dataset.license()))}});
     };
@@ -242,6 +246,46 @@ json::object us_dataset(const CatalogueEntry& entry) {
                    {"distribution", array_of(distributions_of(entry), file_node)}});
 }
 
+json::object json_ld_download(const DcatDownload& file, const std::string& media_type) {
+    // SPDX has no term for SM3, so its object identifier names it.
+    const char* algorithm = file.algorithm == HashAlgorithm::kSm3 ? "urn:oid:1.2.156.10197.1.401" : "http://spdx.org/rdf/terms#checksumAlgorithm_sha256";
+    json::object node = stated(
+        {{"@context", json::object{{"spdx", "http://spdx.org/rdf/terms#"}}},
+         {"@type", "dcat:Distribution"},
+         {"dct:title", file.name},
+         {"dcat:downloadURL", resource(file.address)},
+         {"dcat:accessURL", resource(file.address)},
+         {"dcat:mediaType", media_type_node(media_type)},
+         {"dct:license", resource(file.terms)}});
+    node["spdx:checksum"] = json::object{
+        {"@type", "spdx:Checksum"},
+        {"spdx:algorithm", json::object{{"@id", algorithm}, {"@type", "spdx:ChecksumAlgorithm"}}},
+        {"spdx:checksumValue", json::object{{"@value", file.fingerprint}, {"@type", "xsd:hexBinary"}}}};
+    if (file.size != 0) {
+        node["dcat:byteSize"] = json::object{{"@value", std::to_string(file.size)}, {"@type", "xsd:nonNegativeInteger"}};
+    }
+    return node;
+}
+
+json::object us_download(const DcatDownload& file, const std::string& media_type) {
+    return stated({{"@type", "dcat:Distribution"},
+                   {"title", file.name},
+                   {"downloadURL", file.address},
+                   {"mediaType", either(media_type, "application/octet-stream")},
+                   {"license", file.terms},
+                   {file.algorithm == HashAlgorithm::kSm3 ? "sanquan:sm3" : "sanquan:sha256", file.fingerprint}});
+}
+
+// It comes before the publisher's own links, because it alone is known to work.
+void add_download(bool is_us, const DcatDownload& file, const std::string& media_type, json::object& record) {
+    json::value& listed = record[is_us ? "distribution" : "dcat:distribution"];
+    json::array& files = listed.is_array() ? listed.get_array() : listed.emplace_array();
+    files.insert(files.begin(), is_us ? us_download(file, media_type) : json_ld_download(file, media_type));
+    if (!file.terms.empty()) {
+        record[is_us ? "license" : "dct:license"] = is_us ? json::value(file.terms) : resource(file.terms);
+    }
+}
+
 }  // namespace
 
 json::object dcat_context() {
@@ -254,8 +298,14 @@ json::object dcat_context() {
             {"sanquan", "urn:sanquan:term:"}};
 }
 
-json::object dcat_dataset(DcatForm form, const std::string& chain, const CatalogueEntry& entry) {
+json::object dcat_dataset(DcatForm form, const std::string& chain, const CatalogueEntry& entry, const DcatFacts& facts) {
     json::object record = form == DcatForm::kUs ? us_dataset(entry) : json_ld_dataset(chain, entry);
+    if (facts.download) {
+        add_download(form == DcatForm::kUs, *facts.download, entry.dataset().media_type(), record);
+    }
+    if (form == DcatForm::kAp) {
+        make_ap_dataset(facts.changed, record);
+    }
     record["sanquan:asset"] = entry.code;
     record["sanquan:chain"] = chain;
     record["sanquan:address"] = "/v1/catalogue/datasets/" + entry.code;
@@ -272,19 +322,27 @@ json::object dcat_dataset(DcatForm form, const std::string& chain, const Catalog
     return record;
 }
 
-json::object dcat_catalogue(DcatForm form, const std::string& chain, json::array datasets) {
+json::object dcat_catalogue(DcatForm form, const std::string& chain, const wire::Text& publisher, json::array datasets) {
     if (form == DcatForm::kUs) {
         return {{"conformsTo", "https://project-open-data.cio.gov/v1.1/schema"},
                 {"@id", urn_of(chain, "catalogue")},
                 {"dataset", std::move(datasets)}};
     }
-    return {{"@context", dcat_context()},
+    json::object catalogue{{"@context", dcat_context()},
             {"@id", urn_of(chain, "catalogue")},
             {"@type", "dcat:Catalog"},
             {"dct:title",
              json::array{json::object{{"@language", "zh"}, {"@value", "公开数据资产目录"}},
                          json::object{{"@language", "en"}, {"@value", "Public data assets"}}}},
             {"dcat:dataset", std::move(datasets)}};
+    if (form == DcatForm::kAp) {
+        wire::Text about;
+        about.set_zh("本账本登记的公开数据集，以及其中开放数据的下载地址。");
+        about.set_en("The public datasets on this ledger, with the addresses of those that are open.");
+        catalogue["dct:description"] = in_languages(about, {}, &wire::Translation::description);
+        catalogue["dct:publisher"] = json::object{{"@type", "foaf:Agent"}, {"foaf:name", in_languages(publisher, {}, &wire::Translation::title)}};
+    }
+    return catalogue;
 }
 
 }  // namespace sanquan::node

@@ -93,6 +93,7 @@ Result<SearchResult> find_all_assets(SearchIndex& index, const Call& call,
                                      const MaybeViewer& viewer) {
     SANQUAN_TRY_ASSIGN(SearchQuestion question, read_search_words(call, viewer));
     question.wants_all = true;
+    question.sees_on_application = call.parameter("way").has_value();
     return index.find(question);
 }
 

@@ -9,7 +9,8 @@ namespace sanquan::node {
 // Whether the request needs the index. The plain list serves the others.
 bool is_search(const Call& call);
 
-// All assets that the viewer may list and that match ?q=, in code order. Fails as search_page does.
+// All assets that the viewer may list and that match ?q=, in code order. With the shop's ?way=, also those on application.
+// Fails as search_page does.
 Result<SearchResult> find_all_assets(SearchIndex& index, const Call& call,
                                      const MaybeViewer& viewer);
 

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <boost/json/array.hpp>
 #include <boost/json/object.hpp>
+#include <map>
 #include <set>
 #include <tuple>
 #include <utility>
@@ -16,6 +17,7 @@
 #include "node/gateway/views/effective_status.h"
 #include "node/gateway/views/listing.h"
 #include "node/gateway/views/listing_about.h"
+#include "node/gateway/views/provision_view.h"
 #include "node/gateway/views/split_at.h"
 
 namespace sanquan::node {
@@ -35,6 +37,7 @@ using ShopPlace = std::tuple<Amount, std::uint64_t, std::string>;
 enum class ShopOrder : std::uint8_t { kNewest, kRelevance, kCheapest, kDearest };
 
 struct ShopQuestion {
+    std::optional<std::string> way;
     std::optional<std::string> sector;
     std::optional<std::string> frequency;
     std::optional<Amount> min_price;
@@ -89,11 +92,13 @@ struct ShopQuestion {
 };
 
 struct ShopMatches {
-    std::set<ShopPlace, std::greater<>> best;  // those after the cursor that one request may read
+    // Those after the cursor that one request may read, with their ways.
+    std::map<ShopPlace, std::string_view, std::greater<>> best;
     bool has_more = false;
     std::size_t total = 0;
     std::set<std::string> sectors;      // whatever ?sector= says
     std::set<std::string> frequencies;  // whatever ?frequency= says
+    std::map<std::string_view, std::size_t> ways{{"sale", 0}, {"open", 0}, {"application", 0}};
 };
 
 Result<ShopPlace> read_shop_cursor(const std::string& cursor) {
@@ -101,7 +106,7 @@ Result<ShopPlace> read_shop_cursor(const std::string& cursor) {
     if (parts.size() == 2) {
         parts.insert(parts.begin(), "0");
     }
-    if (parts.size() == 3 && given_id('L')(parts[2])) {
+    if (parts.size() == 3 && (given_id('L')(parts[2]) || parse_asset_code(parts[2]))) {
         const auto score = Amount::parse(parts[0]);
         const auto time = parse_whole<std::uint64_t>(parts[1]);
         if (score && time) {
@@ -138,6 +143,10 @@ Result<ShopOrder> read_shop_order(const Call& call) {
 Result<ShopQuestion> read_shop_question(SearchIndex& index, const Call& call,
                                         const MaybeViewer& viewer) {
     ShopQuestion question;
+    question.way = call.parameter("way");
+    if (question.way && question.way != "all" && !ShopMatches().ways.contains(*question.way)) {
+        return fail(Code::kBadRequest, "way: write sale, open, application or all");
+    }
     question.sector = call.parameter("sector");
     question.frequency = call.parameter("frequency");
     question.currency = call.parameter("currency").value_or("CNY");
@@ -172,6 +181,11 @@ Result<ShopMatches> match_offers(ShopIndex& index, const ShopQuestion& question,
         }
         const bool fits_sector = !question.sector || *question.sector == row.sector;
         const bool fits_frequency = !question.frequency || *question.frequency == row.frequency;
+        const std::string_view way = row.way ? word_of(*row.way) : "sale";
+        matches.ways[way] += fits_sector && fits_frequency ? 1U : 0U;
+        if (question.way && question.way != "all" && question.way != way) {
+            return;
+        }
         if (fits_frequency) {
             matches.sectors.insert(row.sector);
         }
@@ -184,14 +198,14 @@ Result<ShopMatches> match_offers(ShopIndex& index, const ShopQuestion& question,
         ++matches.total;
         const Amount score = question.score_of(row, *relevance);
         if (!question.before || std::tie(score, row.created_ms, id) < *question.before) {
-            matches.best.emplace(score, row.created_ms, id);
+            matches.best.emplace(ShopPlace(score, row.created_ms, id), way);
         }
         if (matches.best.size() > question.limit + kStoppedOffersMax) {
             matches.best.erase(std::prev(matches.best.end()));
             matches.has_more = true;
         }
     };
-    SANQUAN_TRY(index.walk(only_public, note));
+    SANQUAN_TRY(index.walk(only_public, note, question.way.has_value()));
     return matches;
 }
 
@@ -226,31 +240,54 @@ std::optional<json::object> offer_json(const StateSnapshot& state, const Chain& 
     return offer;
 }
 
+// Nothing if its file cannot be obtained, or it has been withdrawn during this request.
+std::optional<json::object> shop_dataset_json(ProvisionView& provided, const std::string& code) {
+    const auto provision = provided.find(code);
+    if (!provision || !reports::is_in_shop(*provision)) {
+        return std::nullopt;
+    }
+    json::object shown = provided.dataset(code, *provision);
+    return shown.at("obtainable").as_bool() ? std::optional(std::move(shown)) : std::nullopt;
+}
+
 }  // namespace
 
 Result<Answer> shop_page(const LedgerService& ledger, Indexes& indexes, const Call& call,
                          const MaybeViewer& viewer) {
     SANQUAN_TRY_ASSIGN(const auto question, read_shop_question(indexes.search(), call, viewer));
-    SANQUAN_TRY_ASSIGN(const auto matches, match_offers(indexes.shop(), question, !viewer));
+    SANQUAN_TRY_ASSIGN(auto matches, match_offers(indexes.shop(), question, !viewer));
     const StateSnapshot state = ledger.state();
     EffectiveStatus effective(ledger.chain(), viewer);
+    ProvisionView provided(ledger, state, call, viewer);
     json::array offers;
+    json::array datasets;
+    json::array sequence;
     std::size_t read = 0;
     std::string cursor;
-    for (const auto& [score, time, id] : matches.best) {
-        if (offers.size() == question.limit) {
+    for (const auto& [place, way] : matches.best) {
+        const auto& [score, time, id] = place;
+        if (sequence.size() == question.limit) {
             break;
         }
         ++read;
         cursor = score.is_zero() ? "" : score.to_string() + '_';
         cursor += std::to_string(time) + '_' + id;
-        if (auto offer = offer_json(state, ledger.chain(), id, viewer, call.received, effective)) {
-            offers.emplace_back(*std::move(offer));
+        const bool is_sale = way == "sale";
+        if (auto shown = is_sale ? offer_json(state, ledger.chain(), id, viewer, call.received, effective) : shop_dataset_json(provided, id)) {
+            (is_sale ? offers : datasets).emplace_back(*std::move(shown));
+            sequence.emplace_back(id);
+        } else {
+            --matches.ways[way];
         }
     }
-    const std::size_t stopped = read - offers.size();
+    const std::size_t stopped = read - sequence.size();
     json::object body;
     body["offers"] = std::move(offers);
+    if (question.way) {
+        body["datasets"] = std::move(datasets);
+        body["sequence"] = std::move(sequence);
+        body["ways"] = json::object(matches.ways.begin(), matches.ways.end());
+    }
     body["total"] = matches.total - stopped;
     body["sectors"] = json::array(matches.sectors.begin(), matches.sectors.end());
     body["frequencies"] = json::array(matches.frequencies.begin(), matches.frequencies.end());

@@ -34,6 +34,7 @@
 #include "node/gateway/views/sale_view.h"
 #include "node/gateway/views/series_view.h"
 #include "node/gateway/views/trace_view.h"
+#include "node/gateway/views/provision_view.h"
 #include "node/gateway/views/transaction_view.h"
 
 namespace sanquan::node {
@@ -131,6 +132,7 @@ Result<Answer> show_asset(const RouteContext& context, const Call& call,
     add_series(*state.view, block, code, body);
     add_review(*state.view, block, code, viewer, body);
     add_copies(state, context.ledger.chain(), code, asset, viewer, body);
+    SANQUAN_TRY(ProvisionView(context.ledger, state, call, viewer).add_whole(context.indexes->provisions(), code, body));
     return json_answer(stamp_of(state), std::move(body));
 }
 

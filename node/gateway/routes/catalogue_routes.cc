@@ -1,4 +1,5 @@
 // The public catalogue as DCAT, each dataset's permanent address, and the short entries that an import compares with.
+#include <algorithm>
 #include <boost/json/array.hpp>
 #include <boost/json/object.hpp>
 #include <optional>
@@ -9,6 +10,9 @@
 #include "node/gateway/catalogue/dcat.h"
 #include "node/gateway/routes/routes.h"
 #include "node/gateway/views/asset_access.h"
+#include "node/gateway/views/provision_view.h"
+#include "contracts/core/records.h"
+#include "ledger/model/state_keys.h"
 #include "node/gateway/views/listing.h"
 
 namespace sanquan::node {
@@ -19,20 +23,62 @@ namespace json = boost::json;
 constexpr std::size_t kEntriesPerPageMax = 5'000;
 constexpr std::size_t kEntryPageBytesMax = 8U << 20U;  // BOUND: of the records that a page reads
 constexpr double kEntriesPerToken = 100;
+constexpr std::size_t kDcatPortalBytesMax = 256;
 
 bool is_asset_cursor(const std::string& cursor) { return parse_asset_code(cursor).has_value(); }
 
 Result<DcatForm> read_dcat_form(const Call& call) {
     const std::string name = call.parameter("format").value_or("dcat");
+    if (name == "dcat-ap") {
+        return DcatForm::kAp;
+    }
     if (name != "dcat" && name != "dcat-us") {
-        return fail(Code::kBadRequest, "format: write dcat or dcat-us");
+        return fail(Code::kBadRequest, "format: write dcat, dcat-ap or dcat-us");
     }
     return name == "dcat" ? DcatForm::kJsonLd : DcatForm::kUs;
 }
 
+// Empty if none is given.
+Result<std::string> read_dcat_portal(const Call& call) {
+    std::string portal = call.parameter("portal").value_or("");
+    portal.erase(portal.find_last_not_of('/') + 1);
+    const auto is_barred = [](char c) { return c <= ' ' || c > '~' || c == '?' || c == '#'; };
+    if (call.parameter("portal") &&
+        (!(portal.starts_with("https://") || portal.starts_with("http://")) ||
+         portal.size() > kDcatPortalBytesMax || std::ranges::any_of(portal, is_barred))) {
+        return fail(Code::kBadRequest, "portal: write an address such as https://data.example.org");
+    }
+    return portal;
+}
+
+DcatFacts dcat_facts(ProvisionView& provided, const CatalogueEntry& entry, const std::string& portal) {
+    DcatFacts facts;
+    const auto provision = provided.find(entry.code);
+    if (provision && provision->way == ProvisionWay::kOpen) {
+        const ProvidedFile file = provided.file(entry, *provision);
+        const std::string& origin = portal.empty() ? file.origin : portal;
+        if (file.state == Code::kOk && !origin.empty()) {
+            facts.download = {file.name, origin + file.path, file.terms, to_hex(file.edition.content()),
+                              provided.now().chain.content_hash(), file.edition.size()};
+        }
+    }
+    // An entry that only describes data kept elsewhere does not change by being imported.
+    if (!entry.asset.content().empty() || entry.dataset().modified().empty()) {
+        facts.changed = last_change(provided.view(), entry);
+    }
+    return facts;
+}
+
+wire::Text catalogue_publisher(const ReadView& view) {
+    const auto governance = contracts::peek<wire::GovernanceRecord>(view, keys::governance());
+    const auto office = contracts::peek<wire::OrganisationRecord>(
+        view, keys::organisation(contracts::or_blank(governance)->informatisation_authority()));
+    return contracts::or_blank(office)->name();
+}
+
 Answer dcat_answer(DcatForm form, const Stamp& stamp, json::object body) {
     Answer answer = json_answer(stamp, std::move(body));
-    if (form == DcatForm::kJsonLd) {
+    if (form != DcatForm::kUs) {
         answer.content_type = "application/ld+json";
     }
     return answer;
@@ -48,18 +94,23 @@ bool is_selected(const Call& call, const CatalogueEntry& entry) {
 // SECURITY: this document gets published, so members too receive only what strangers may list.
 Result<Answer> show_catalogue(const LedgerService& ledger, const Call& call, const MaybeViewer&) {
     SANQUAN_TRY_ASSIGN(const DcatForm form, read_dcat_form(call));
+    SANQUAN_TRY_ASSIGN(const std::string portal, read_dcat_portal(call));
+    std::optional<ProvisionView> provided;  // of the state that the page is read from
     const std::string chain = ledger.chain().id.hex();
     const auto show = [&](const StateSnapshot& state, const std::string& code, const Bytes&) {
         const CatalogueEntry entry = load_entry(*state.view, code);
         std::optional<json::value> record;
         if (!entry.is_withdrawn() && is_selected(call, entry)) {
-            record = dcat_dataset(form, chain, entry);
+            if (!provided) {
+                provided.emplace(ledger, state, call, std::nullopt);
+            }
+            record = dcat_dataset(form, chain, entry, dcat_facts(*provided, entry, portal));
         }
         return Result<std::optional<json::value>>(std::move(record));
     };
     SANQUAN_TRY_ASSIGN(Page page, read_page(ledger, call, "asset/", is_asset_cursor,
                                             listable_assets(std::nullopt), show));
-    json::object body = dcat_catalogue(form, chain, std::move(page.items));
+    json::object body = dcat_catalogue(form, chain, catalogue_publisher(*ledger.state().view), std::move(page.items));
     if (!page.next_cursor.empty()) {
         body["next_cursor"] = page.next_cursor;
     }
@@ -71,14 +122,17 @@ Result<Answer> show_catalogue(const LedgerService& ledger, const Call& call, con
 Result<Answer> show_catalogue_dataset(const LedgerService& ledger, const Call& call,
                                       const MaybeViewer& viewer) {
     SANQUAN_TRY_ASSIGN(const DcatForm form, read_dcat_form(call));
+    SANQUAN_TRY_ASSIGN(const std::string portal, read_dcat_portal(call));
     const std::string& code = call.value("code");
     const StateSnapshot state = ledger.state();
     SANQUAN_TRY_ASSIGN(const auto asset, load_asset(state, code));
     if (!may_list(asset, viewer)) {
         return fail(Code::kAuthenticationRequired, "this asset is not open");
     }
-    json::object body = dcat_dataset(form, ledger.chain().id.hex(), load_entry(*state.view, code));
-    if (form == DcatForm::kJsonLd) {
+    const CatalogueEntry entry = load_entry(*state.view, code);
+    ProvisionView provided(ledger, state, call, std::nullopt);
+    json::object body = dcat_dataset(form, ledger.chain().id.hex(), entry, dcat_facts(provided, entry, portal));
+    if (form != DcatForm::kUs) {
         body["@context"] = dcat_context();
     }
     return dcat_answer(form, stamp_of(state), std::move(body));
@@ -149,9 +203,9 @@ void add_catalogue_routes(Router& router, const RouteContextPtr& context) {
     };
     router.add({"GET",
                 "/v1/catalogue",
-                {"format", "catalogue", "sector", "cursor", "limit"},
+                {"format", "portal", "catalogue", "sector", "cursor", "limit"},
                 public_list(router, context, of_ledger(&show_catalogue))});
-    router.add("GET", "/v1/catalogue/datasets/{code}", {"format"},
+    router.add("GET", "/v1/catalogue/datasets/{code}", {"format", "portal"},
                public_read(context, of_ledger(&show_catalogue_dataset)));
     router.add({"GET",
                 "/v1/catalogue/entries",

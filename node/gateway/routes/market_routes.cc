@@ -322,7 +322,7 @@ void add_market_routes(Router& router, const RouteContextPtr& context) {
     router.add(
         {"GET",
          "/v1/shop",
-         {"q", "order", "sector", "asset", "frequency", "min_price", "max_price", "currency",
+         {"q", "order", "sector", "asset", "frequency", "min_price", "max_price", "currency", "way",
           "cursor", "limit"},
          public_list(router, context, [context](const Call& call, const MaybeViewer& viewer) {
              return shop_page(context->ledger, *context->indexes, call, viewer);

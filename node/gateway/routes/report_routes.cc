@@ -56,6 +56,7 @@ Result<reports::Options> report_options(const Call& call, const ReadView& state)
     SANQUAN_TRY_ASSIGN(options.top, read_bounded(call, "top", kReportRowsMax));
     SANQUAN_TRY_ASSIGN(options.within_days, read_bounded(call, "within", kWithinDaysMax));
     SANQUAN_TRY_ASSIGN(options.is_net, read_switch(call, "net"));
+    SANQUAN_TRY_ASSIGN(options.counts_obtainable, read_switch(call, "obtainable"));
     options.by_month = call.parameter("step").has_value();
     if (options.by_month && call.parameter("step") != "month") {
         return fail(Code::kBadRequest, "step must be month, or be left out");
@@ -116,13 +117,13 @@ void add_report_routes(Router& router, const RouteContextPtr& context) {
     };
     route("/v1/reports/market-day", reports::market_day, {"sector", "top", "net"});
     route("/v1/reports/market-trend", reports::market_trend, {"sector", "currency", "net", "step"});
-    route("/v1/reports/catalogue", reports::catalogue, {});
+    route("/v1/reports/catalogue", reports::catalogue, {"obtainable"});
     route("/v1/reports/platforms", reports::platforms, {});
-    route("/v1/reports/targets", reports::targets, {"net"});
+    route("/v1/reports/targets", reports::targets, {"net", "obtainable"});
     route("/v1/reports/plan", reports::plan, {"sector", "top"});
     route("/v1/reports/requests", reports::requests, {"sector", "top"});
     route("/v1/reports/disclosure", reports::disclosure, {"top", "net"});
-    route("/v1/reports/scorecard", reports::scorecard, {});
+    route("/v1/reports/scorecard", reports::scorecard, {"obtainable"});
     route("/v1/reports/due", reports::due, {"party", "within", "top"});
     route("/v1/reports/descendants", reports::descendants, {"asset", "top", "net"});
     route("/v1/reports/money", reports::money, {});

@@ -156,6 +156,7 @@ Result<std::unique_ptr<Router>> make_router(LedgerService& ledger, AdmissionGate
     add_asset_routes(*router, context);
     add_edition_routes(*router, context);
     add_holding_routes(*router, context);
+    add_provision_routes(*router, context);
     add_step_routes(*router, context);
     add_catalogue_routes(*router, context);
     add_meter_routes(*router, context);

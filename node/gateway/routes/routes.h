@@ -37,6 +37,7 @@ void add_proof_routes(Router& router, const RouteContextPtr& context);
 void add_asset_routes(Router& router, const RouteContextPtr& context);
 void add_edition_routes(Router& router, const RouteContextPtr& context);
 void add_holding_routes(Router& router, const RouteContextPtr& context);
+void add_provision_routes(Router& router, const RouteContextPtr& context);
 void add_catalogue_routes(Router& router, const RouteContextPtr& context);
 void add_market_routes(Router& router, const RouteContextPtr& context);
 void add_open_routes(Router& router, const RouteContextPtr& context);
