@@ -46,7 +46,7 @@ void add_sharing_notice(Agenda& agenda, const wire::StatementRecord& consent) {
     }
     const std::string& code = consent.asset();
     const auto provision = contracts::find_provision(agenda.state, agenda.source.context, code);
-    if (provision && provision->in_force && std::ranges::count(provision->offices, party) > 0) {
+    if (provision && std::ranges::count(provision->offices, party) > 0 && contracts::may_receive(agenda.state, agenda.source.context, code, party).passed()) {
         agenda.add(Duty::kDataShared, party, {keys::asset(code), code, code});
     }
 }
@@ -55,9 +55,9 @@ void add_refusal_notice(Agenda& agenda, const wire::StatementRecord& refusal) {
     const std::string& code = refusal.asset();
     const auto provision = contracts::find_provision(agenda.state, agenda.source.context, code);
     if (provision && provision->statement == refusal.terms().answers() &&
-        refusal.ended_ms() == 0 && agenda.is_news(refusal.made_ms())) {
+        !provision->refusal.empty() && agenda.is_news(refusal.made_ms())) {
         Item item{keys::statement(refusal.id()), code, code};
-        item.about = contracts::statement_value(refusal.terms(), "reason");
+        item.about = provision->refusal;
         agenda.add(Duty::kProvisionRefused, provision->provider, item);
     }
 }

@@ -45,6 +45,7 @@ void add_year_sheets(const Context& context, const api::Tables& answer, MonthPag
         {"market-trend/trend", "Months"},
         {"market-day/sellers", "Top sellers"},
         {"market-day/buyers", "Top buyers"},
+        {"targets/provided", "Obtainable datasets"},
         {"targets/recorded", "Targets by recorded batches"},
         {"targets/repeats", "Series that repeat their bytes"},
         {"catalogue/totals", "Catalogue"},
@@ -60,6 +61,9 @@ void add_year_sheets(const Context& context, const api::Tables& answer, MonthPag
                 }
             }
             continue;
+        }
+        if (sheet.name == "provided" && answer.name() != "targets") {
+            continue;  // three reports have it
         }
         sheet.name = answer.name() + '/' + sheet.name;
         if (sheet.name == "disclosure/disclosures" && sheet.rows.empty()) {
@@ -165,7 +169,7 @@ Status save_year(Context& context, YearFlags flags) {
                                      market.from_height(), market.height(),
                                      time_text({market.time_ms()}, Zone())));
     std::ranges::stable_partition(page.sheets, [](const books::ReportSheet& sheet) {
-        return imports::is_one_of(sheet.name, "market-day/totals|targets/targets");
+        return imports::is_one_of(sheet.name, "market-day/totals|targets/targets|targets/provided");
     });
     page.charts = make_year_charts(context, page.sheets);
     page.sheets.push_back(year_notes(context, market, page));

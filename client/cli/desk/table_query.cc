@@ -49,6 +49,9 @@ constexpr LaterParameter kLaterParameters[] = {
      "退款及各来源的单独收益"},
     {"/v1/reports/disclosure", "net", "the ledger's revenue", "账本记载的收入"},
     {"/v1/reports/targets", "net", "the check for repeated editions", "对重复版次的核查"},
+    {"/v1/reports/targets", "obtainable", "the datasets that can be obtained", "可获取的数据集"},
+    {"/v1/reports/catalogue", "obtainable", "the datasets that can be obtained", "可获取的数据集"},
+    {"/v1/reports/scorecard", "obtainable", "the datasets that can be obtained", "可获取的数据集"},
 };
 
 std::vector<LaterParameter> later_parameters(const TableQuery& query) {
@@ -357,13 +360,19 @@ Result<bool> print_gross_and_net(Context& context, client::LedgerClient& ledger,
 Result<std::vector<api::Tables>> load_table_pages(Context& context, client::LedgerClient& ledger,
                                                   const TableQuery& query) {
     SANQUAN_TRY_ASSIGN(const auto plain, table_target(context, ledger, query));
-    const std::string target = with_later(plain, later_parameters(query));
+    std::string target = with_later(plain, later_parameters(query));
     std::vector<api::Tables> pages;
     std::string cursor;
     do {
         auto loaded = load_table_page(
             context, ledger,
             cursor.empty() ? target : target + "&cursor=" + client::percent_encode(cursor));
+        // The year's report was released before this parameter, so it must do without it.
+        if (!loaded && loaded.error().code == Code::kBadRequest && target.ends_with("&obtainable=true")) {
+            target.erase(target.rfind('&'));
+            loaded = load_table_page(context, ledger, target);
+            std::cerr << context.say("This node's program is older, so {0} counts entries instead of obtainable files.\n", "该节点的程序版本较旧，{0} 统计的是目录条目，而非可获取的文件。\n", query.path);
+        }
         if (!loaded && loaded.error().code == Code::kBadRequest &&
             load_table_page(context, ledger, plain)) {
             return fail(

@@ -1,4 +1,5 @@
 // `sanquan export catalogue`: joins the pages of the public catalogue into one document, holding one page at a time.
+#include <algorithm>
 #include <boost/json/serialize.hpp>
 #include <filesystem>
 #include <fstream>
@@ -10,6 +11,8 @@
 #include "client/support/directory.h"
 #include "client/support/pages.h"
 #include "client/support/reader.h"
+#include "client/support/site_address.h"
+#include "client/api/answers.h"
 #include "client/support/visible.h"
 
 namespace sanquan::cli {
@@ -21,6 +24,7 @@ struct ExportFlags {
     std::string format = "dcat";
     std::string catalogue;
     std::string sector;
+    std::string portal;
     std::string out;
     std::string as;
 };
@@ -38,6 +42,17 @@ std::string document_opening(const json::object& page, const std::string& list) 
     return text.substr(0, text.rfind(']'));
 }
 
+// The profile's own console, unless a host has published a portal or the node is too old to address open files.
+std::string default_export_portal(const Context& context, client::LedgerClient& ledger) {
+    const std::string site = load_site_address(context);
+    if (site.empty()) {
+        return {};
+    }
+    const auto hosts = api::HostPage::read(get_page(ledger, "/v1/hosts"));
+    const bool has_portal = hosts && std::ranges::any_of(hosts->hosts(), [](const auto& host) { return !host.portal().empty(); });
+    return !has_portal && get_page(ledger, "/v1/catalogue?limit=1&portal=" + client::percent_encode(site)) ? site : "";
+}
+
 // Writes one dataset per line, so that two exports compare well, and returns their number.
 Result<std::size_t> write_catalogue(Context& context, const ExportFlags& flags, std::ostream& out) {
     SANQUAN_TRY_ASSIGN(auto ledger, open_ledger(context, flags.as));
@@ -45,9 +60,10 @@ Result<std::size_t> write_catalogue(Context& context, const ExportFlags& flags, 
     const auto part = [](const char* name, const std::string& value) {
         return value.empty() ? "" : name + client::percent_encode(value);
     };
+    const std::string portal = flags.portal.empty() ? default_export_portal(context, ledger) : flags.portal;
     const std::string target = "/v1/catalogue?limit=500&format=" + flags.format +
-                               part("&catalogue=", flags.catalogue) + part("&sector=", sector);
-    const std::string list = flags.format == "dcat" ? "dcat:dataset" : "dataset";
+                               part("&catalogue=", flags.catalogue) + part("&sector=", sector) + part("&portal=", portal);
+    const std::string list = flags.format == "dcat-us" ? "dataset" : "dcat:dataset";
     Progress progress(context, context.say("exporting datasets", "正在导出数据集"));
     std::size_t count = 0;
     std::string cursor;
@@ -111,8 +127,9 @@ void add_export_command(Subcommand& app, Context& context) {
                                        "以 DCAT 格式导出公开目录");
     command->footer(example);
     command->add_options({
-        {"--format", &flags->format, "dcat (DCAT 3 JSON-LD, the default) or dcat-us (1.1)",
-         "dcat（DCAT 3 JSON-LD，默认）或 dcat-us（1.1）", one_of_words({"dcat", "dcat-us"})},
+        {"--format", &flags->format, "dcat (DCAT 3 JSON-LD, the default), dcat-ap (3) or dcat-us (1.1)",
+         "dcat（DCAT 3 JSON-LD，默认）、dcat-ap（3）或 dcat-us（1.1）", one_of_words({"dcat", "dcat-ap", "dcat-us"})},
+        {"--portal", &flags->portal, "Address of the portal that delivers open files", "提供开放文件下载的门户网址"},
         {"--catalogue", &flags->catalogue, "Only this source catalogue", "仅该来源目录"},
         {"--sector", &flags->sector, "Only this sector (code or name)", "仅该行业（代码或名称）"},
         {"--out", &flags->out, "File to write (default: standard output)",

@@ -21,6 +21,7 @@
 #include "client/support/directory.h"
 #include "client/support/pages.h"
 #include "client/support/reader.h"
+#include "client/cli/queries/provision_text.h"
 #include "client/support/shell_word.h"
 
 namespace sanquan::cli {
@@ -54,22 +55,35 @@ Status ask(Context& context, const std::string& as, const std::string& target) {
 
 Status ask_asset(Context& context, const QueryFlags& flags) {
     SANQUAN_TRY_ASSIGN(auto ledger, open_ledger(context, flags.as));
-    SANQUAN_TRY_ASSIGN(const auto answer,
-                       ledger.get("/v1/assets/" + client::percent_encode(flags.first)));
+    const std::string target = "/v1/assets/" + client::percent_encode(flags.first);
+    auto asked = ledger.get(target);
+    // Of restricted data on application, a visitor may read only the provision.
+    if (!asked && asked.error().code == Code::kAuthenticationRequired) {
+        if (const auto offered = api::ProvisionAnswer::read(ledger.get(target + "/provision")); offered && offered->has_provision()) {
+            show(context, offered->json(), context.json ? "" : provision_page(context, offered->provision(), flags.as));
+            return {};
+        }
+    }
+    SANQUAN_TRY_ASSIGN(const auto answer, std::move(asked));
     if (context.json) {
         show(context, answer, "");
         return {};
     }
     json::object records = answer;
     records.stable_erase("series");
+    records.stable_erase("provision");
+    const api::Asset asset(api::Part::unchecked(answer));
     std::string editions =
-        series_outlook(context, api::Asset(api::Part::unchecked(answer)).series());
+        series_outlook(context, asset.series());
     if (!editions.empty()) {
         editions += "    sanquan edition list " + shell_word(flags.first) +
                     flag_with("as", flags.as) + '\n';
     }
     std::cout << answer_text(context, records) << editions
               << load_asset_steps_text(context, ledger, flags.first);
+    if (asset.has_provision()) {
+        std::cout << '\n' << provision_page(context, asset.provision(), flags.as);
+    }
     return {};
 }
 
@@ -356,6 +370,7 @@ constexpr Query kQueries[] = {
     {"asset", "revisions", "List who changed a catalogue entry, when and why",
      "目录信息的修订记录：修订方、时间和原因", "asset", "530000S0100000001S --as regulator",
      "/v1/assets/{}/revisions?", "revisions"},
+    {"asset", "holders", "List who is or was allowed to have a provided file", "现在或曾经获准持有所提供文件的各方", "asset", "530000S0100000001S --as regulator", "/v1/assets/{}/holders?", "holders"},
     {"asset", "provenance", "Show an asset's sources, products and payments",
      "资产溯源：来源、衍生产品与付款", "asset", "530000S0100000001S --as regulator", "", nullptr,
      &ask_provenance},
@@ -390,6 +405,7 @@ constexpr List kListQueries[] = {
      "drafts", "--as data-exchange"},
     {"asset", "List the assets in the catalogue", "资产目录", "/v1/assets?", "assets",
      "--sector S12 --all --json", true, true, true},
+    {.group = "asset", .english = "List the applications for data that you made, received or supervise", .chinese = "本方提出、收到或监管的数据申请", .path = "/v1/applications?", .member = "applications", .example = "--as regulator", .name = "applications"},
     {"market", "List what is for sale", "在售挂牌", "/v1/market/listings?", "listings",
      "--sector S12", true, true},
     {"org", "List the registered organisations", "机构名册", "/v1/organisations?", "organisations",

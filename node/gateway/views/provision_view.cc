@@ -9,7 +9,6 @@
 #include "contracts/core/records.h"
 #include "contracts/gate/hosting.h"
 #include "contracts/policy/statements.h"
-#include "contracts/rights/asset_rules.h"
 #include "contracts/rights/editions.h"
 #include "contracts/rights/rights_query.h"
 #include "ledger/codec/json_format.h"
@@ -122,29 +121,11 @@ std::optional<contracts::Provision> ProvisionView::find(const std::string& code)
     return provision;
 }
 
-Code ProvisionView::obstacle(const std::string& code, const contracts::Provision& provision,
-                             const wire::EditionRecord& edition) const {
-    if (!provision.in_force) {
-        return Code::kProvisionPending;
-    }
-    if (contracts::obtainable_way(view(), block_, code)) {
-        return Code::kOk;
-    }
-    if (const auto verdict = contracts::certified(view(), now_, code); verdict.refused()) {
-        return verdict.refusal().code;
-    }
-    if (edition.content().empty()) {
-        return Code::kAccessNoContent;
-    }
-    const Code barred = contracts::decide_edition(view(), block_, edition);
-    return barred != Code::kOk ? barred : Code::kNoService;
-}
-
 ProvidedFile ProvisionView::file(const CatalogueEntry& entry,
                                  const contracts::Provision& provision) {
     ProvidedFile found;
     found.edition = newest_provided_edition(view(), entry.code);
-    found.state = obstacle(entry.code, provision, found.edition);
+    found.state = contracts::decide_provided_file(view(), block_, entry.code);
     found.name = provision.file;
     found.terms = provision.terms.empty() ? entry.dataset().license() : provision.terms;
     if (provision.way != ProvisionWay::kOpen || !provision.in_force) {
@@ -168,7 +149,7 @@ ProvidedFile ProvisionView::file(const CatalogueEntry& entry,
 
 void ProvisionView::add_holding(const std::string& code, const std::string& party,
                                 json::object& shown) const {
-    const bool is_held = reports::running_consent(view(), now_, code, party).has_value();
+    const bool is_held = contracts::may_receive(view(), now_, code, party).passed();
     shown["held"] = is_held;
     const auto page = is_held ? contracts::grants_of_holder(view(), code, party) : std::nullopt;
     if (!page) {

@@ -63,8 +63,6 @@ class ProvisionView {
         return viewer_ && viewer_->organisation == organisation;
     }
     [[nodiscard]] bool reads(const contracts::Provision& provision) const;
-    [[nodiscard]] Code obstacle(const std::string& code, const contracts::Provision& provision,
-                                const wire::EditionRecord& edition) const;
     void add_holding(const std::string& code, const std::string& party,
                      boost::json::object& shown) const;
 

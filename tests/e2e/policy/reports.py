@@ -26,7 +26,7 @@ def market_report(walk):
 @row(21, "4", "any member",
      word="The ledger counts digests. That real data stands behind each is the certifier's judgement.")
 def catalogue_target(walk):
-    """Only distinct, certified and published datasets count towards the target of 200."""
+    """Only distinct, certified datasets whose files the public can obtain count towards the target of 200."""
     owner, sector = walk.member("owner"), walk.sector()
     content = digest(walk.unique())
     for changes in ({"content": content}, {"content": content}, {"dataset": {"access": "NON_PUBLIC"}}):
@@ -34,6 +34,7 @@ def catalogue_target(walk):
     walk.do(owner, "register_asset", **walk.registration(owner, sector=sector))
     walk.counts("report catalogue", "sectors", sector=sector, registered="4", active="1")
     walk.counts("report catalogue", "totals", reader=owner, target="200")
+    walk.counts("report scorecard", "authorities", sector=sector, active="1", obtainable="0")
 
 
 @row(37, "5.8", "owner; buyer; auditor",
@@ -77,8 +78,8 @@ def scorecard(walk):
     walk.franchise(sector, platform)
     Shop(walk, seller=platform, sector=sector).sell()
     walk.counts("report scorecard", "platforms", reader=platform, platform=platform, score="73.00")
-    walk.counts("report scorecard", "authorities", sector=sector, authority=SA, score="44.00")
-    walk.counts("report scorecard", "formula", version="1")
+    walk.counts("report scorecard", "authorities", sector=sector, authority=SA, score="40.00", obtainable="0")
+    walk.counts("report scorecard", "formula", version="2")
 
 
 @row(22, "4", "owner; collection provider", alone=True,
