@@ -17,7 +17,8 @@ Indexes::Indexes(const LedgerService& ledger, std::unique_ptr<KvStore> store,
       pace_(ledger, history_),
       alerts_(ledger, history_, follower_, folder_beside(folder, "-alerts")),
       search_(ledger, follower_, folder_beside(folder, "-search")),
-      shop_(ledger), provisions_(ledger) {
+      shop_(ledger),
+      provisions_(ledger) {
     if (!folder.empty()) {
         follower_.wake(pace_, HistoryPace::kQuietPause);
     }

@@ -8,8 +8,8 @@
 #include "node/index/follower.h"
 #include "node/index/history_index.h"
 #include "node/index/history_pace.h"
-#include "node/index/search_index.h"
 #include "node/index/provision_index.h"
+#include "node/index/search_index.h"
 #include "node/index/shop_index.h"
 
 namespace sanquan::node {

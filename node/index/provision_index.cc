@@ -10,10 +10,11 @@
 namespace sanquan::node {
 
 ProvisionIndex::ProvisionIndex(const LedgerService& ledger)
-    : keys_(ledger, {.listed = {"statement/"},
-                     .watched = {"statement/"},
-                     .read = [this](const StateSnapshot&, const Bytes&, const Bytes& value) { put(value); },
-                     .clear = [this] { lists_.clear(); }}) {}
+    : keys_(ledger,
+            {.listed = {"statement/"},
+             .watched = {"statement/"},
+             .read = [this](const StateSnapshot&, const Bytes&, const Bytes& value) { put(value); },
+             .clear = [this] { lists_.clear(); }}) {}
 
 void ProvisionIndex::put(const Bytes& value) {
     using enum StatementList::By;

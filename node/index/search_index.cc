@@ -5,11 +5,11 @@
 #include <string_view>
 #include <vector>
 
-#include "node/index/index_store.h"
 #include "contracts/policy/provision.h"
 #include "contracts/rights/rights_query.h"
 #include "ledger/model/policy_keys.h"
 #include "ledger/model/provision.h"
+#include "node/index/index_store.h"
 #include "node/index/state_range.h"
 
 namespace sanquan::node {
@@ -32,12 +32,14 @@ tl::unexpected<Error> still_building() {
     return fail(Code::kTimeout, "the node is building its search index; ask again shortly");
 }
 
-bool is_closed_on_application(const StateSnapshot& state, const Chain& chain, const CatalogueEntry& entry) {
+bool is_closed_on_application(const StateSnapshot& state, const Chain& chain,
+                              const CatalogueEntry& entry) {
     if (entry.asset.access() == wire::PUBLIC || !state.view->get(keys::channel(entry.code))) {
         return false;
     }
     const auto block = contracts::block_on(*state.view, chain, state.height.next(), state.time);
-    return contracts::is_offered_on_application(*state.view, contracts::question_context(block), entry.code);
+    return contracts::is_offered_on_application(*state.view, contracts::question_context(block),
+                                                entry.code);
 }
 
 }  // namespace
@@ -144,7 +146,8 @@ bool SearchIndex::read_changes(Update& update) const {
     if (update.writes_left == 0) {
         return false;
     }
-    const std::vector<Bytes> watched{"asset/", "dataset-details/", keys::channel(""), keys::statements(kProvisionForm, "asset/")};
+    const std::vector<Bytes> watched{"asset/", "dataset-details/", keys::channel(""),
+                                     keys::statements(kProvisionForm, "asset/")};
     std::size_t read = 0;
     const Status walked =
         ledger_.walk_changes(update.logged.next(), [&](Height height, const StateWrites& writes) {
@@ -184,7 +187,8 @@ Status SearchIndex::put_batch(SearchTable& table, std::set<std::string>& codes) 
          bytes < kBatchTextBytesMax;
          codes.erase(codes.begin())) {
         batch.push_back(load_entry(*state.view, *codes.begin()));
-        batch.back().is_on_application = is_closed_on_application(state, ledger_.chain(), batch.back());
+        batch.back().is_on_application =
+            is_closed_on_application(state, ledger_.chain(), batch.back());
         bytes += batch.back().text_bytes();
     }
     const std::lock_guard lock(table_mutex_);

@@ -96,7 +96,8 @@ Status SearchTable::put(const std::vector<CatalogueEntry>& entries) {
         set_facets(row, entry);
         if (const auto known = row_of_.find(row.code); known != row_of_.end()) {
             Row& old = rows_[known->second];
-            if (old.revisions == row.revisions && old.is_in_public_terms == row.is_in_public_terms) {
+            if (old.revisions == row.revisions &&
+                old.is_in_public_terms == row.is_in_public_terms) {
                 old = std::move(row);
                 continue;
             }
@@ -192,7 +193,8 @@ Result<std::vector<Relevance>> SearchTable::match(const SearchQuestion& question
 
 bool SearchTable::is_hit(std::size_t row, Relevance match, const SearchQuestion& question) const {
     return match != Relevance::kNone && rows_[row].is_current &&
-           (rows_[row].is_open || question.sees_closed || (rows_[row].is_in_public_terms && question.sees_on_application));
+           (rows_[row].is_open || question.sees_closed ||
+            (rows_[row].is_in_public_terms && question.sees_on_application));
 }
 
 void SearchTable::add_counts(const std::vector<std::uint32_t>& counts, SearchResult& result) const {

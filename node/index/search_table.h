@@ -37,7 +37,7 @@ struct SearchQuestion {
     std::optional<std::vector<std::string>> among;  // the only codes that may match
     bool sees_closed = false;
     bool sees_on_application = false;  // as the shop does, whatever the access level
-    std::string cursor;  // empty, or the last hit's rank (one digit) and asset code
+    std::string cursor;                // empty, or the last hit's rank (one digit) and asset code
     std::size_t limit = 1;
     bool wants_all = false;  // every match, in code order, without filters, pages or counts
 };

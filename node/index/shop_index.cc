@@ -5,10 +5,10 @@
 #include "contracts/market/listings/plans.h"
 #include "contracts/money/meter_records.h"
 #include "contracts/odrl/odrl_usable.h"
-#include "ledger/model/policy_keys.h"
-#include "ledger/model/state_keys.h"
 #include "contracts/rights/rights_query.h"
 #include "ledger/model/asset_code.h"
+#include "ledger/model/policy_keys.h"
+#include "ledger/model/state_keys.h"
 #include "node/reports/provided.h"
 
 namespace sanquan::node {

@@ -10,9 +10,9 @@
 #include <string>
 
 #include "ledger/base/amount.h"
-#include "node/ledger_service.h"
-#include "node/index/followed_keys.h"
 #include "ledger/model/provision.h"
+#include "node/index/followed_keys.h"
+#include "node/ledger_service.h"
 #include "node/reports/public_listing.h"
 
 namespace sanquan::node {

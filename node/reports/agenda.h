@@ -11,6 +11,7 @@
 
 #include "ledger/codec/state_market.pb.h"
 #include "ledger/codec/state_party.pb.h"
+#include "ledger/codec/state_policy.pb.h"
 #include "node/reports/figures.h"
 #include "node/reports/reports.h"
 #include "node/reports/task_query.h"
@@ -19,7 +20,6 @@ namespace sanquan::reports {
 
 enum class Duty : std::uint8_t {
 #define SANQUAN_DUTY(Name, ...) k##Name,
-#include "ledger/codec/state_policy.pb.h"
 #include "node/reports/duties.def"
 #undef SANQUAN_DUTY
 };

@@ -4,6 +4,7 @@
 #include "contracts/assets/office_limits.h"
 #include "contracts/core/checks.h"
 #include "contracts/core/rules.h"
+#include "contracts/policy/provision.h"
 #include "contracts/policy/stand_ins.h"
 #include "contracts/rights/asset_records.h"
 #include "contracts/rights/asset_rules.h"
@@ -12,13 +13,12 @@
 #include "contracts/rights/standing.h"
 #include "contracts/rights/stops.h"
 #include "ledger/model/asset_code.h"
+#include "ledger/model/policy_keys.h"
 #include "node/reports/agenda.h"
 #include "node/reports/census.h"
 #include "node/reports/holding_duties.h"
 #include "node/reports/owner_notices.h"
 #include "node/reports/steps/rehearsal.h"
-#include "contracts/policy/provision.h"
-#include "ledger/model/policy_keys.h"
 #include "node/reports/steps/series_facts.h"
 
 namespace sanquan::reports {
@@ -218,7 +218,8 @@ struct AssetCase {
         }
         const auto review = contracts::peek<wire::ReviewRecord>(
             agenda.state, keys::review(code, contracts::name_of(mark->kind()), mark->sector()));
-        const std::uint64_t asked_ms = std::max(provision->made_ms, contracts::or_blank(review)->time_ms());
+        const std::uint64_t asked_ms =
+            std::max(provision->made_ms, contracts::or_blank(review)->time_ms());
         Item about = item(office_deadline(agenda.source, asked_ms).value);
         about.key = keys::statement(provision->statement);
         const auto may_approve = [&](const contracts::Context& office) {

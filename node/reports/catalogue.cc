@@ -60,8 +60,7 @@ Result<Tables> catalogue(const Source& source, const Options& options) {
                                         {"missing", "尚缺", kNumber}}});
     const std::uint64_t reached = options.counts_obtainable ? census.all.by_public() : all.active;
     totals.rows.push_back(with_share(
-        {all.registered, all.active, kDatasetsTarget, shortfall(reached, kDatasetsTarget)},
-        all));
+        {all.registered, all.active, kDatasetsTarget, shortfall(reached, kDatasetsTarget)}, all));
     totals.columns.push_back({"target_percent", "目标占比（%）", kNumber});
     totals.rows.back().emplace_back(kRealTimePercentTarget);
     if (!options.counts_obtainable) {

@@ -53,9 +53,8 @@ ApplicationStatus application_status(const ReadView& view, const contracts::Cont
         if (answer->terms().negative()) {
             return kRefused;
         }
-        return running_consent(view, context, application.asset(), application.signer())
-                   ? kApproved
-                   : kEnded;
+        return running_consent(view, context, application.asset(), application.signer()) ? kApproved
+                                                                                         : kEnded;
     }
     const auto status = contracts::statement_status(view, context.time, application);
     if (!is_live(status)) {

@@ -35,7 +35,14 @@ std::optional<wire::StatementRecord> running_consent(const ReadView& view,
                                                      const std::string& code,
                                                      const std::string& party);
 
-enum class ApplicationStatus : std::uint8_t { kOpen, kOverdue, kApproved, kRefused, kWithdrawn, kEnded };
+enum class ApplicationStatus : std::uint8_t {
+    kOpen,
+    kOverdue,
+    kApproved,
+    kRefused,
+    kWithdrawn,
+    kEnded
+};
 
 inline bool awaits_answer(ApplicationStatus status) {
     return status <= ApplicationStatus::kOverdue;

@@ -46,7 +46,8 @@ void add_sharing_notice(Agenda& agenda, const wire::StatementRecord& consent) {
     }
     const std::string& code = consent.asset();
     const auto provision = contracts::find_provision(agenda.state, agenda.source.context, code);
-    if (provision && std::ranges::count(provision->offices, party) > 0 && contracts::may_receive(agenda.state, agenda.source.context, code, party).passed()) {
+    if (provision && std::ranges::count(provision->offices, party) > 0 &&
+        contracts::may_receive(agenda.state, agenda.source.context, code, party).passed()) {
         agenda.add(Duty::kDataShared, party, {keys::asset(code), code, code});
     }
 }

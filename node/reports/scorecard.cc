@@ -39,7 +39,8 @@ std::uint64_t platform_score(const Service& service) {
            points(30, shortfall(service.complaints, service.delivered), service.delivered);
 }
 
-std::uint64_t authority_score(const Datasets& count, std::uint64_t datasets, const Obtainable& provided, std::uint64_t live_platforms) {
+std::uint64_t authority_score(const Datasets& count, std::uint64_t datasets,
+                              const Obtainable& provided, std::uint64_t live_platforms) {
     const std::uint64_t matters = count.registered + provided.applications;
     return points(40, datasets, kDatasetsPerSector) +
            points(20, count.real_time * 100, count.active * kRealTimePercentTarget) +
@@ -59,14 +60,17 @@ Table formula_table(bool counts_files) {
     const Cell authority("authority", "行业主管部门");
     table.rows = {
         {version, platform, "30", Cell("listed / 10", "挂牌资产 ÷ 10")},
-        {version, platform, "40",
-         Cell("settled / (settled + refunded)", "结算 ÷（结算 + 退款）")},
+        {version, platform, "40", Cell("settled / (settled + refunded)", "结算 ÷（结算 + 退款）")},
         {version, platform, "30", Cell("1 - complaints / delivered", "1 − 投诉 ÷ 交付")},
-        {version, authority, "40", counts_files ? Cell("obtainable / 10", "公众可获取的数据集 ÷ 10") : Cell("active / 10", "有效数据集 ÷ 10")},
+        {version, authority, "40",
+         counts_files ? Cell("obtainable / 10", "公众可获取的数据集 ÷ 10")
+                      : Cell("active / 10", "有效数据集 ÷ 10")},
         {version, authority, "20", Cell("real-time share / 60%", "实时占比 ÷ 60%")},
         {version, authority, "20", Cell("has a live platform", "有在营平台")},
         {version, authority, "20",
-         counts_files ? Cell("1 - overdue certificates and answers / (registered + applications)", "1 − 逾期未发证及未答复 ÷（已登记 + 申请数）") : Cell("1 - overdue / registered", "1 − 逾期未发证 ÷ 已登记")}};
+         counts_files ? Cell("1 - overdue certificates and answers / (registered + applications)",
+                             "1 − 逾期未发证及未答复 ÷（已登记 + 申请数）")
+                      : Cell("1 - overdue / registered", "1 − 逾期未发证 ÷ 已登记")}};
     return table;
 }
 
@@ -160,12 +164,14 @@ Result<Tables> scorecard(const Source& source, const Options& options) {
         const Obtainable& provided = census.sectors[code];
         const std::uint64_t datasets = counts_files ? provided.by_public() : count.active;
         authorities.rows.push_back(
-            {code, sector.lead(), hundredths(authority_score(count, datasets, provided, live[code])), count.registered,
+            {code, sector.lead(),
+             hundredths(authority_score(count, datasets, provided, live[code])), count.registered,
              count.overdue, count.active, count.real_time, live[code], datasets, provided.overdue});
         authorities.rows.back().resize(authorities.columns.size());
     };
     SANQUAN_TRY(source.each<wire::SectorRecord>("sector/", score));
-    tables.insert(tables.end(), {platform_scores(source.reader, services), authorities, formula_table(counts_files)});
+    tables.insert(tables.end(), {platform_scores(source.reader, services), authorities,
+                                 formula_table(counts_files)});
     return tables;
 }
 

@@ -12,9 +12,9 @@
 #include "contracts/rights/editions.h"
 #include "ledger/base/rfc3339.h"
 #include "node/reports/census.h"
+#include "node/reports/obtainable.h"
 #include "node/reports/reports.h"
 #include "node/reports/statement_rows.h"
-#include "node/reports/obtainable.h"
 #include "node/reports/steps/series_facts.h"
 
 namespace sanquan::reports {
@@ -179,12 +179,15 @@ Status lead_with_obtainable(const Source& source, Tables& tables) {
     };
     auto& rows = tables.front().rows;
     rows[0] = figure(rows[0][0], rows[0][1], rows[0][2]);
-    rows.insert(rows.begin(),
-        {{"obtainable", Cell("Datasets that the public can obtain", "公众可获取的数据集"), all.by_public(), kDatasetsTarget, yes_or_no(all.by_public() >= kDatasetsTarget), Cell()},
+    rows.insert(
+        rows.begin(),
+        {{"obtainable", Cell("Datasets that the public can obtain", "公众可获取的数据集"),
+          all.by_public(), kDatasetsTarget, yes_or_no(all.by_public() >= kDatasetsTarget), Cell()},
          figure("open", Cell("Open to everybody", "无条件开放"), all.open),
          figure("application", Cell("Open on application", "有条件开放"), all.on_application),
          figure("shared", Cell("Shared between offices", "部门间共享"), all.shared),
-         figure("overdue-applications", Cell("Overdue applications", "逾期未答复的申请"), all.overdue)});
+         figure("overdue-applications", Cell("Overdue applications", "逾期未答复的申请"),
+                all.overdue)});
     tables.push_back(census.by_sector());
     tables.insert(tables.end(), census.overdue.begin(), census.overdue.end());
     return {};

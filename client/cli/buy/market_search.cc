@@ -9,6 +9,7 @@
 #include "client/cli/buy/commands.h"
 #include "client/cli/buy/offer_text.h"
 #include "client/cli/queries/edition_text.h"
+#include "client/cli/queries/provision_text.h"
 #include "client/cli/queries/vat_text.h"
 #include "client/cli/shell/command.h"
 #include "client/cli/shell/record_text.h"
@@ -18,7 +19,6 @@
 #include "client/support/patience.h"
 #include "client/support/reader.h"
 #include "client/support/shell_word.h"
-#include "client/cli/queries/provision_text.h"
 #include "client/support/visible.h"
 
 namespace sanquan::cli::buy {
@@ -109,20 +109,27 @@ Result<std::string> search_filters(Context& context, const MarketSearchFlags& fl
 }
 
 // Returns how many datasets it has shown.
-Result<std::size_t> search_provided(Context& context, client::LedgerClient& ledger, const MarketSearchFlags& flags, const std::string& filters, const std::string& way) {
-    PageWalk walk{"/v1/shop?order=relevance&way=" + way + '&' + filters, flags.all ? SIZE_MAX : flags.limit, flags.cursor};
+Result<std::size_t> search_provided(Context& context, client::LedgerClient& ledger,
+                                    const MarketSearchFlags& flags, const std::string& filters,
+                                    const std::string& way) {
+    PageWalk walk{"/v1/shop?order=relevance&way=" + way + '&' + filters,
+                  flags.all ? SIZE_MAX : flags.limit, flags.cursor};
     std::vector<api::Provision> datasets;
     const auto take = [&](const api::Provision& dataset) { datasets.push_back(dataset); };
     {
-        Progress progress(context, context.say("waiting for the node's search index", "正在等待节点建立搜索索引"));
-        SANQUAN_TRY(ask_patiently([&] { return walk_pages(context, ledger, walk, &api::OfferPage::datasets, take); }, Patience(progress, kSearchIndexWait)));
+        Progress progress(context, context.say("waiting for the node's search index",
+                                               "正在等待节点建立搜索索引"));
+        SANQUAN_TRY(ask_patiently(
+            [&] { return walk_pages(context, ledger, walk, &api::OfferPage::datasets, take); },
+            Patience(progress, kSearchIndexWait)));
     }
     if (datasets.empty()) {
         return walk.found;
     }
     // Scripts take every line of --json for a listing, unless they name a way.
     if (context.json && flags.way.empty()) {
-        std::cerr << context.say("Free datasets match too; add --way {0} to list them.\n", "另有符合条件的免费数据集；加上 --way {0} 可列出。\n", way);
+        std::cerr << context.say("Free datasets match too; add --way {0} to list them.\n",
+                                 "另有符合条件的免费数据集；加上 --way {0} 可列出。\n", way);
         return walk.found;
     }
     if (context.json) {
@@ -134,13 +141,18 @@ Result<std::size_t> search_provided(Context& context, client::LedgerClient& ledg
         std::cerr << obtain_line(context, datasets.front(), flags.as);
     }
     if (!walk.cursor.empty()) {
-        std::cerr << context.say("For more, add --way {0} --cursor {1}, or --all.\n", "查看更多请加 --way {0} --cursor {1}，或 --all。\n", way, shell_word(walk.cursor));
+        std::cerr << context.say("For more, add --way {0} --cursor {1}, or --all.\n",
+                                 "查看更多请加 --way {0} --cursor {1}，或 --all。\n", way,
+                                 shell_word(walk.cursor));
     }
     return walk.found;
 }
 
-Status search_listings(Context& context, client::LedgerClient& ledger, const MarketSearchFlags& flags, const std::string& filters, bool has_shown_datasets) {
-    const std::string target = "/v1/market/listings?open=true&" + filters + (flags.words.empty() ? "details=true&" : "");
+Status search_listings(Context& context, client::LedgerClient& ledger,
+                       const MarketSearchFlags& flags, const std::string& filters,
+                       bool has_shown_datasets) {
+    const std::string target =
+        "/v1/market/listings?open=true&" + filters + (flags.words.empty() ? "details=true&" : "");
     PageWalk walk{target, flags.all ? SIZE_MAX : flags.limit, flags.cursor};
     std::vector<std::vector<std::string>> rows{
         {context.say("listing", "挂牌编号"), context.say("title", "名称"),
@@ -195,7 +207,8 @@ Status search_market(Context& context, const MarketSearchFlags& flags) {
     SANQUAN_TRY_ASSIGN(auto ledger, open_ledger(context, flags.as));
     SANQUAN_TRY_ASSIGN(const std::string filters, search_filters(context, flags));
     if (!flags.way.empty() && flags.way != "sale") {
-        SANQUAN_TRY_ASSIGN(const std::size_t found, search_provided(context, ledger, flags, filters, flags.way));
+        SANQUAN_TRY_ASSIGN(const std::size_t found,
+                           search_provided(context, ledger, flags, filters, flags.way));
         if (found == 0 && !context.json) {
             std::cout << context.say("No dataset matches.\n", "没有符合条件的数据集。\n");
         }
@@ -206,7 +219,8 @@ Status search_market(Context& context, const MarketSearchFlags& flags) {
         for (const char* way : {"open", "application"}) {
             const auto found = search_provided(context, ledger, flags, filters, way);
             // An older node knows no ways, or no shop. The listings report a wrong question again.
-            if (!found && found.error().code != Code::kBadRequest && found.error().code != Code::kNotFound) {
+            if (!found && found.error().code != Code::kBadRequest &&
+                found.error().code != Code::kNotFound) {
                 return tl::unexpected(found.error());
             }
             if (found && *found != 0 && !context.json) {
@@ -229,7 +243,9 @@ void add_market_search(Subcommand& market, Context& context) {
     command->add_options({
         {"words", &flags->words, "Words that must all occur", "须全部出现的关键词"},
         {"--sector", &flags->sector, "Only this sector (code or name)", "仅该行业（代码或名称）"},
-        {"--way", &flags->way, "Only what is for sale, open, or on application", "仅在售（sale）、无条件开放（open）或有条件开放（application）的数据", one_of_words({"sale", "open", "application"})},
+        {"--way", &flags->way, "Only what is for sale, open, or on application",
+         "仅在售（sale）、无条件开放（open）或有条件开放（application）的数据",
+         one_of_words({"sale", "open", "application"})},
         {"--as", &flags->as, "Organisation to query as", "查询方机构"},
         {"--limit", &flags->limit, "Records per page", "每页记录数", from_to(1, 500)},
         {"--cursor", &flags->cursor, "Continue from the previous page", "从上一页结束处继续"},

@@ -368,10 +368,14 @@ Result<std::vector<api::Tables>> load_table_pages(Context& context, client::Ledg
             context, ledger,
             cursor.empty() ? target : target + "&cursor=" + client::percent_encode(cursor));
         // The year's report was released before this parameter, so it must do without it.
-        if (!loaded && loaded.error().code == Code::kBadRequest && target.ends_with("&obtainable=true")) {
+        if (!loaded && loaded.error().code == Code::kBadRequest &&
+            target.ends_with("&obtainable=true")) {
             target.erase(target.rfind('&'));
             loaded = load_table_page(context, ledger, target);
-            std::cerr << context.say("This node's program is older, so {0} counts entries instead of obtainable files.\n", "该节点的程序版本较旧，{0} 统计的是目录条目，而非可获取的文件。\n", query.path);
+            std::cerr << context.say(
+                "This node's program is older, so {0} counts entries instead of obtainable "
+                "files.\n",
+                "该节点的程序版本较旧，{0} 统计的是目录条目，而非可获取的文件。\n", query.path);
         }
         if (!loaded && loaded.error().code == Code::kBadRequest &&
             load_table_page(context, ledger, plain)) {

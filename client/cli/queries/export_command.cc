@@ -5,6 +5,7 @@
 #include <fstream>
 #include <iostream>
 
+#include "client/api/answers.h"
 #include "client/cli/queries/commands.h"
 #include "client/cli/shell/command.h"
 #include "client/support/answer.h"
@@ -12,7 +13,6 @@
 #include "client/support/pages.h"
 #include "client/support/reader.h"
 #include "client/support/site_address.h"
-#include "client/api/answers.h"
 #include "client/support/visible.h"
 
 namespace sanquan::cli {
@@ -49,8 +49,13 @@ std::string default_export_portal(const Context& context, client::LedgerClient& 
         return {};
     }
     const auto hosts = api::HostPage::read(get_page(ledger, "/v1/hosts"));
-    const bool has_portal = hosts && std::ranges::any_of(hosts->hosts(), [](const auto& host) { return !host.portal().empty(); });
-    return !has_portal && get_page(ledger, "/v1/catalogue?limit=1&portal=" + client::percent_encode(site)) ? site : "";
+    const bool has_portal = hosts && std::ranges::any_of(hosts->hosts(), [](const auto& host) {
+                                return !host.portal().empty();
+                            });
+    return !has_portal &&
+                   get_page(ledger, "/v1/catalogue?limit=1&portal=" + client::percent_encode(site))
+               ? site
+               : "";
 }
 
 // Writes one dataset per line, so that two exports compare well, and returns their number.
@@ -60,9 +65,11 @@ Result<std::size_t> write_catalogue(Context& context, const ExportFlags& flags, 
     const auto part = [](const char* name, const std::string& value) {
         return value.empty() ? "" : name + client::percent_encode(value);
     };
-    const std::string portal = flags.portal.empty() ? default_export_portal(context, ledger) : flags.portal;
+    const std::string portal =
+        flags.portal.empty() ? default_export_portal(context, ledger) : flags.portal;
     const std::string target = "/v1/catalogue?limit=500&format=" + flags.format +
-                               part("&catalogue=", flags.catalogue) + part("&sector=", sector) + part("&portal=", portal);
+                               part("&catalogue=", flags.catalogue) + part("&sector=", sector) +
+                               part("&portal=", portal);
     const std::string list = flags.format == "dcat-us" ? "dataset" : "dcat:dataset";
     Progress progress(context, context.say("exporting datasets", "正在导出数据集"));
     std::size_t count = 0;
@@ -127,9 +134,12 @@ void add_export_command(Subcommand& app, Context& context) {
                                        "以 DCAT 格式导出公开目录");
     command->footer(example);
     command->add_options({
-        {"--format", &flags->format, "dcat (DCAT 3 JSON-LD, the default), dcat-ap (3) or dcat-us (1.1)",
-         "dcat（DCAT 3 JSON-LD，默认）、dcat-ap（3）或 dcat-us（1.1）", one_of_words({"dcat", "dcat-ap", "dcat-us"})},
-        {"--portal", &flags->portal, "Address of the portal that delivers open files", "提供开放文件下载的门户网址"},
+        {"--format", &flags->format,
+         "dcat (DCAT 3 JSON-LD, the default), dcat-ap (3) or dcat-us (1.1)",
+         "dcat（DCAT 3 JSON-LD，默认）、dcat-ap（3）或 dcat-us（1.1）",
+         one_of_words({"dcat", "dcat-ap", "dcat-us"})},
+        {"--portal", &flags->portal, "Address of the portal that delivers open files",
+         "提供开放文件下载的门户网址"},
         {"--catalogue", &flags->catalogue, "Only this source catalogue", "仅该来源目录"},
         {"--sector", &flags->sector, "Only this sector (code or name)", "仅该行业（代码或名称）"},
         {"--out", &flags->out, "File to write (default: standard output)",

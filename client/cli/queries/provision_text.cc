@@ -20,9 +20,10 @@ std::string provided_way_text(const Context& context, const api::Provision& data
             return context.say("on application", "有条件开放");
         case api::ProvisionWay::kShared:
             return context.say("shared between offices", "部门间共享");
-        default:
-            return visible(dataset.way_text());
+        case api::ProvisionWay::kUnknown:
+            break;
     }
+    return visible(dataset.way_text());
 }
 
 // Without a portal on the ledger, the node names the service, whose certificate no browser knows.
@@ -36,38 +37,55 @@ std::string own_application_line(const Context& context, const api::DataApplicat
     const std::string due = time_text({application.due_ms()}, context.zone);
     switch (application.status()) {
         case api::DataApplicationStatus::kOpen:
-            return context.say("Your application must be answered by {0}.\n", "贵方的申请应于 {0} 前得到答复。\n", due);
+            return context.say("Your application must be answered by {0}.\n",
+                               "贵方的申请应于 {0} 前得到答复。\n", due);
         case api::DataApplicationStatus::kOverdue:
-            return context.say("The answer to your application has been overdue since {0}.\n", "贵方的申请已于 {0} 到期，至今未获答复。\n", due);
+            return context.say("The answer to your application has been overdue since {0}.\n",
+                               "贵方的申请已于 {0} 到期，至今未获答复。\n", due);
         case api::DataApplicationStatus::kApproved:
             return context.say("Your application is approved.\n", "贵方的申请已获批准。\n");
         case api::DataApplicationStatus::kRefused:
-            return context.say("Your application was refused: {0}\n", "贵方的申请被驳回：{0}\n", visible(application.answer_reason()));
-        default:
-            return context.say("Your application, or the access that it gave you, has ended.\n", "贵方的申请或据此取得的使用权已终止。\n");
+            return context.say("Your application was refused: {0}\n", "贵方的申请被驳回：{0}\n",
+                               visible(application.answer_reason()));
+        case api::DataApplicationStatus::kWithdrawn:
+        case api::DataApplicationStatus::kEnded:
+            return context.say("Your application, or the access that it gave you, has ended.\n",
+                               "贵方的申请或据此取得的使用权已终止。\n");
+        case api::DataApplicationStatus::kUnknown:
+            break;
     }
+    return {};
 }
 
 }  // namespace
 
-std::string obtain_line(const Context& context, const api::Provision& dataset, const std::string& as) {
+std::string obtain_line(const Context& context, const api::Provision& dataset,
+                        const std::string& as) {
     if (!dataset.obtainable()) {
-        return context.say("Nobody can get the file now. For the reason, run: sanquan explain {0}\n", "该文件目前无法获取。查看原因：sanquan explain {0}\n", shell_word(dataset.state()));
+        return context.say(
+            "Nobody can get the file now. For the reason, run: sanquan explain {0}\n",
+            "该文件目前无法获取。查看原因：sanquan explain {0}\n", shell_word(dataset.state()));
     }
     const std::string asset = shell_word(dataset.asset());
     if (dataset.held() || dataset.way() == api::ProvisionWay::kOpen) {
-        return context.say("To download: sanquan fetch {0}{1}\n", "下载：sanquan fetch {0}{1}\n", asset, flag_with("as", as));
+        return context.say("To download: sanquan fetch {0}{1}\n", "下载：sanquan fetch {0}{1}\n",
+                           asset, flag_with("as", as));
     }
     const auto status = dataset.application().status();
     if (dataset.way() != api::ProvisionWay::kApplication || dataset.has_withdrawal() ||
-        status == api::DataApplicationStatus::kOpen || status == api::DataApplicationStatus::kOverdue) {
+        status == api::DataApplicationStatus::kOpen ||
+        status == api::DataApplicationStatus::kOverdue) {
         return {};
     }
-    return context.say("To apply: sanquan apply {0} --purpose PURPOSE --reason REASON{1}\n", "申请：sanquan apply {0} --purpose 用途 --reason 理由{1}\n", asset, flag_with("as", as.empty() ? "ORG" : as));
+    return context.say("To apply: sanquan apply {0} --purpose PURPOSE --reason REASON{1}\n",
+                       "申请：sanquan apply {0} --purpose 用途 --reason 理由{1}\n", asset,
+                       flag_with("as", as.empty() ? "ORG" : as));
 }
 
-std::string provision_page(const Context& context, const api::Provision& dataset, const std::string& as) {
-    std::string page = paint(context, 'b', value_text(context, "title", dataset.title().json())) + '\n';
+std::string provision_page(const Context& context, const api::Provision& dataset,
+                           const std::string& as) {
+    std::string page =
+        paint(context, 'b', value_text(context, "title", dataset.title().json())) + '\n';
     const auto add = [&](const char* label, const std::string& value) {
         if (!value.empty()) {
             page += context.say("  {0}: {1}\n", "  {0}：{1}\n", label, value);
@@ -76,9 +94,11 @@ std::string provision_page(const Context& context, const api::Provision& dataset
     std::string conditions = dataset.conditions();
     std::ranges::replace(conditions, '\n', ' ');
     add(context.say("provided", "开放属性"), provided_way_text(context, dataset));
-    add(context.say("provider", "提供单位"), value_text(context, "name", dataset.provider_name().json()));
+    add(context.say("provider", "提供单位"),
+        value_text(context, "name", dataset.provider_name().json()));
     for (const std::string& office : dataset.offices()) {
-        add(context.say("shared with", "共享对象"), value_text(context, "organisation", boost::json::string(office)));
+        add(context.say("shared with", "共享对象"),
+            value_text(context, "organisation", boost::json::string(office)));
     }
     add(context.say("conditions", "开放条件"), visible(conditions));
     add(context.say("terms of use", "使用条款"), visible(dataset.terms()));
@@ -95,10 +115,14 @@ std::string provision_page(const Context& context, const api::Provision& dataset
 
 std::string provisions_table(const Context& context, const std::vector<api::Provision>& datasets) {
     std::vector<std::vector<std::string>> rows{
-        {context.say("asset", "资产编码"), context.say("title", "名称"), context.say("provider", "提供单位"), context.say("provided", "开放属性"), context.say("updated", "更新日期")}};
+        {context.say("asset", "资产编码"), context.say("title", "名称"),
+         context.say("provider", "提供单位"), context.say("provided", "开放属性"),
+         context.say("updated", "更新日期")}};
     for (const api::Provision& dataset : datasets) {
-        rows.push_back({visible(dataset.asset()), value_text(context, "title", dataset.title().json()),
-                        value_text(context, "name", dataset.provider_name().json()), provided_way_text(context, dataset),
+        rows.push_back({visible(dataset.asset()),
+                        value_text(context, "title", dataset.title().json()),
+                        value_text(context, "name", dataset.provider_name().json()),
+                        provided_way_text(context, dataset),
                         date_text({dataset.modified_ms()}, context.zone)});
     }
     return table(context, rows);

@@ -13,6 +13,7 @@
 #include "client/cli/queries/content_text.h"
 #include "client/cli/queries/edition_text.h"
 #include "client/cli/queries/order_text.h"
+#include "client/cli/queries/provision_text.h"
 #include "client/cli/queries/steps_text.h"
 #include "client/cli/shell/command.h"
 #include "client/lib/ledger_client.h"
@@ -21,7 +22,6 @@
 #include "client/support/directory.h"
 #include "client/support/pages.h"
 #include "client/support/reader.h"
-#include "client/cli/queries/provision_text.h"
 #include "client/support/shell_word.h"
 
 namespace sanquan::cli {
@@ -59,8 +59,10 @@ Status ask_asset(Context& context, const QueryFlags& flags) {
     auto asked = ledger.get(target);
     // Of restricted data on application, a visitor may read only the provision.
     if (!asked && asked.error().code == Code::kAuthenticationRequired) {
-        if (const auto offered = api::ProvisionAnswer::read(ledger.get(target + "/provision")); offered && offered->has_provision()) {
-            show(context, offered->json(), context.json ? "" : provision_page(context, offered->provision(), flags.as));
+        if (const auto offered = api::ProvisionAnswer::read(ledger.get(target + "/provision"));
+            offered && offered->has_provision()) {
+            show(context, offered->json(),
+                 context.json ? "" : provision_page(context, offered->provision(), flags.as));
             return {};
         }
     }
@@ -73,8 +75,7 @@ Status ask_asset(Context& context, const QueryFlags& flags) {
     records.stable_erase("series");
     records.stable_erase("provision");
     const api::Asset asset(api::Part::unchecked(answer));
-    std::string editions =
-        series_outlook(context, asset.series());
+    std::string editions = series_outlook(context, asset.series());
     if (!editions.empty()) {
         editions += "    sanquan edition list " + shell_word(flags.first) +
                     flag_with("as", flags.as) + '\n';
@@ -370,7 +371,9 @@ constexpr Query kQueries[] = {
     {"asset", "revisions", "List who changed a catalogue entry, when and why",
      "目录信息的修订记录：修订方、时间和原因", "asset", "530000S0100000001S --as regulator",
      "/v1/assets/{}/revisions?", "revisions"},
-    {"asset", "holders", "List who is or was allowed to have a provided file", "现在或曾经获准持有所提供文件的各方", "asset", "530000S0100000001S --as regulator", "/v1/assets/{}/holders?", "holders"},
+    {"asset", "holders", "List who is or was allowed to have a provided file",
+     "现在或曾经获准持有所提供文件的各方", "asset", "530000S0100000001S --as regulator",
+     "/v1/assets/{}/holders?", "holders"},
     {"asset", "provenance", "Show an asset's sources, products and payments",
      "资产溯源：来源、衍生产品与付款", "asset", "530000S0100000001S --as regulator", "", nullptr,
      &ask_provenance},
@@ -405,7 +408,13 @@ constexpr List kListQueries[] = {
      "drafts", "--as data-exchange"},
     {"asset", "List the assets in the catalogue", "资产目录", "/v1/assets?", "assets",
      "--sector S12 --all --json", true, true, true},
-    {.group = "asset", .english = "List the applications for data that you made, received or supervise", .chinese = "本方提出、收到或监管的数据申请", .path = "/v1/applications?", .member = "applications", .example = "--as regulator", .name = "applications"},
+    {.group = "asset",
+     .english = "List the applications for data that you made, received or supervise",
+     .chinese = "本方提出、收到或监管的数据申请",
+     .path = "/v1/applications?",
+     .member = "applications",
+     .example = "--as regulator",
+     .name = "applications"},
     {"market", "List what is for sale", "在售挂牌", "/v1/market/listings?", "listings",
      "--sector S12", true, true},
     {"org", "List the registered organisations", "机构名册", "/v1/organisations?", "organisations",

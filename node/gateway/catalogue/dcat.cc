@@ -10,8 +10,8 @@
 #include "ledger/crypto/digest.h"
 #include "ledger/model/asset_code.h"
 #include "ledger/model/dataset_rules.h"
-#include "node/gateway/catalogue/dcat_ap.h"
 #include "ledger/model/day_span.h"
+#include "node/gateway/catalogue/dcat_ap.h"
 
 namespace sanquan::node {
 namespace {
@@ -169,15 +169,13 @@ json::object json_ld_dataset(const std::string& chain, const CatalogueEntry& ent
     const wire::DatasetDetails& details = entry.details();
     const std::string licence = either(details.license_text(), dataset.license());
     const auto file_node = [&](const wire::Distribution& file) {
-        return stated(
-            {{"@type", "dcat:Distribution"},
-             {"dct:title", file.title()},
-             {"dcat:downloadURL", resource(file.download_url())},
-             {"dcat:accessURL", resource(either(file.access_url(), file.download_url()))},
-             {"dcat:mediaType",
-              media_type_node(file.media_type())},
-             {"dct:format", resource(file.format())},
-             {"dct:license", resource(either(file.license(), dataset.license()))}});
+        return stated({{"@type", "dcat:Distribution"},
+                       {"dct:title", file.title()},
+                       {"dcat:downloadURL", resource(file.download_url())},
+                       {"dcat:accessURL", resource(either(file.access_url(), file.download_url()))},
+                       {"dcat:mediaType", media_type_node(file.media_type())},
+                       {"dct:format", resource(file.format())},
+                       {"dct:license", resource(either(file.license(), dataset.license()))}});
     };
     const auto owner_node = [&](const wire::OwnershipShare& share) {
         return json::object{{"@id", urn_of(chain, share.organisation())}};
@@ -248,21 +246,24 @@ json::object us_dataset(const CatalogueEntry& entry) {
 
 json::object json_ld_download(const DcatDownload& file, const std::string& media_type) {
     // SPDX has no term for SM3, so its object identifier names it.
-    const char* algorithm = file.algorithm == HashAlgorithm::kSm3 ? "urn:oid:1.2.156.10197.1.401" : "http://spdx.org/rdf/terms#checksumAlgorithm_sha256";
-    json::object node = stated(
-        {{"@context", json::object{{"spdx", "http://spdx.org/rdf/terms#"}}},
-         {"@type", "dcat:Distribution"},
-         {"dct:title", file.name},
-         {"dcat:downloadURL", resource(file.address)},
-         {"dcat:accessURL", resource(file.address)},
-         {"dcat:mediaType", media_type_node(media_type)},
-         {"dct:license", resource(file.terms)}});
+    const char* algorithm = file.algorithm == HashAlgorithm::kSm3
+                                ? "urn:oid:1.2.156.10197.1.401"
+                                : "http://spdx.org/rdf/terms#checksumAlgorithm_sha256";
+    json::object node = stated({{"@context", json::object{{"spdx", "http://spdx.org/rdf/terms#"}}},
+                                {"@type", "dcat:Distribution"},
+                                {"dct:title", file.name},
+                                {"dcat:downloadURL", resource(file.address)},
+                                {"dcat:accessURL", resource(file.address)},
+                                {"dcat:mediaType", media_type_node(media_type)},
+                                {"dct:license", resource(file.terms)}});
     node["spdx:checksum"] = json::object{
         {"@type", "spdx:Checksum"},
         {"spdx:algorithm", json::object{{"@id", algorithm}, {"@type", "spdx:ChecksumAlgorithm"}}},
-        {"spdx:checksumValue", json::object{{"@value", file.fingerprint}, {"@type", "xsd:hexBinary"}}}};
+        {"spdx:checksumValue",
+         json::object{{"@value", file.fingerprint}, {"@type", "xsd:hexBinary"}}}};
     if (file.size != 0) {
-        node["dcat:byteSize"] = json::object{{"@value", std::to_string(file.size)}, {"@type", "xsd:nonNegativeInteger"}};
+        node["dcat:byteSize"] = json::object{{"@value", std::to_string(file.size)},
+                                             {"@type", "xsd:nonNegativeInteger"}};
     }
     return node;
 }
@@ -273,16 +274,20 @@ json::object us_download(const DcatDownload& file, const std::string& media_type
                    {"downloadURL", file.address},
                    {"mediaType", either(media_type, "application/octet-stream")},
                    {"license", file.terms},
-                   {file.algorithm == HashAlgorithm::kSm3 ? "sanquan:sm3" : "sanquan:sha256", file.fingerprint}});
+                   {file.algorithm == HashAlgorithm::kSm3 ? "sanquan:sm3" : "sanquan:sha256",
+                    file.fingerprint}});
 }
 
 // It comes before the publisher's own links, because it alone is known to work.
-void add_download(bool is_us, const DcatDownload& file, const std::string& media_type, json::object& record) {
+void add_download(bool is_us, const DcatDownload& file, const std::string& media_type,
+                  json::object& record) {
     json::value& listed = record[is_us ? "distribution" : "dcat:distribution"];
     json::array& files = listed.is_array() ? listed.get_array() : listed.emplace_array();
-    files.insert(files.begin(), is_us ? us_download(file, media_type) : json_ld_download(file, media_type));
+    files.insert(files.begin(),
+                 is_us ? us_download(file, media_type) : json_ld_download(file, media_type));
     if (!file.terms.empty()) {
-        record[is_us ? "license" : "dct:license"] = is_us ? json::value(file.terms) : resource(file.terms);
+        record[is_us ? "license" : "dct:license"] =
+            is_us ? json::value(file.terms) : resource(file.terms);
     }
 }
 
@@ -298,7 +303,8 @@ json::object dcat_context() {
             {"sanquan", "urn:sanquan:term:"}};
 }
 
-json::object dcat_dataset(DcatForm form, const std::string& chain, const CatalogueEntry& entry, const DcatFacts& facts) {
+json::object dcat_dataset(DcatForm form, const std::string& chain, const CatalogueEntry& entry,
+                          const DcatFacts& facts) {
     json::object record = form == DcatForm::kUs ? us_dataset(entry) : json_ld_dataset(chain, entry);
     if (facts.download) {
         add_download(form == DcatForm::kUs, *facts.download, entry.dataset().media_type(), record);
@@ -322,25 +328,30 @@ json::object dcat_dataset(DcatForm form, const std::string& chain, const Catalog
     return record;
 }
 
-json::object dcat_catalogue(DcatForm form, const std::string& chain, const wire::Text& publisher, json::array datasets) {
+json::object dcat_catalogue(DcatForm form, const std::string& chain, const wire::Text& publisher,
+                            json::array datasets) {
     if (form == DcatForm::kUs) {
         return {{"conformsTo", "https://project-open-data.cio.gov/v1.1/schema"},
                 {"@id", urn_of(chain, "catalogue")},
                 {"dataset", std::move(datasets)}};
     }
-    json::object catalogue{{"@context", dcat_context()},
-            {"@id", urn_of(chain, "catalogue")},
-            {"@type", "dcat:Catalog"},
-            {"dct:title",
-             json::array{json::object{{"@language", "zh"}, {"@value", "公开数据资产目录"}},
-                         json::object{{"@language", "en"}, {"@value", "Public data assets"}}}},
-            {"dcat:dataset", std::move(datasets)}};
+    json::object catalogue{
+        {"@context", dcat_context()},
+        {"@id", urn_of(chain, "catalogue")},
+        {"@type", "dcat:Catalog"},
+        {"dct:title",
+         json::array{json::object{{"@language", "zh"}, {"@value", "公开数据资产目录"}},
+                     json::object{{"@language", "en"}, {"@value", "Public data assets"}}}},
+        {"dcat:dataset", std::move(datasets)}};
     if (form == DcatForm::kAp) {
         wire::Text about;
         about.set_zh("本账本登记的公开数据集，以及其中开放数据的下载地址。");
-        about.set_en("The public datasets on this ledger, with the addresses of those that are open.");
+        about.set_en(
+            "The public datasets on this ledger, with the addresses of those that are open.");
         catalogue["dct:description"] = in_languages(about, {}, &wire::Translation::description);
-        catalogue["dct:publisher"] = json::object{{"@type", "foaf:Agent"}, {"foaf:name", in_languages(publisher, {}, &wire::Translation::title)}};
+        catalogue["dct:publisher"] =
+            json::object{{"@type", "foaf:Agent"},
+                         {"foaf:name", in_languages(publisher, {}, &wire::Translation::title)}};
     }
     return catalogue;
 }

@@ -6,8 +6,8 @@
 #include <optional>
 #include <string>
 
-#include "ledger/crypto/digest.h"
 #include "ledger/base/ids.h"
+#include "ledger/crypto/digest.h"
 #include "node/index/catalogue_entry.h"
 
 namespace sanquan::node {

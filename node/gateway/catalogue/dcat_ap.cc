@@ -71,7 +71,8 @@ void type_ap_date(json::value& date) {
     constexpr std::size_t kDayBytes = 10;
     if (date.is_string()) {
         const std::string written(date.get_string());
-        date = parse_rfc3339(written) ? json::object{{"@value", written}, {"@type", "xsd:dateTime"}}
+        date = parse_rfc3339(written)
+                   ? json::object{{"@value", written}, {"@type", "xsd:dateTime"}}
                    : json::object{{"@value", written.substr(0, kDayBytes)}, {"@type", "xsd:date"}};
     }
 }
@@ -89,7 +90,8 @@ void use_ap_vocabularies(json::object& dataset) {
         for (const auto& [period, term] : kApFrequencies) {
             if (frequency.as_object() == json::object{{"rdfs:label", period}}) {
                 frequency.as_object()["@id"] =
-                    "http://publications.europa.eu/resource/authority/frequency/" + std::string(term);
+                    "http://publications.europa.eu/resource/authority/frequency/" +
+                    std::string(term);
             }
         }
     }
@@ -106,7 +108,8 @@ void use_ap_vocabularies(json::object& dataset) {
 void make_ap_dataset(TimeMs changed, json::object& dataset) {
     if (changed.value != 0) {
         const std::chrono::milliseconds time(changed.value);
-        dataset["dct:modified"] = format_rfc3339(std::chrono::floor<std::chrono::seconds>(time).count());
+        dataset["dct:modified"] =
+            format_rfc3339(std::chrono::floor<std::chrono::seconds>(time).count());
     }
     if (!dataset.contains("dct:description")) {
         const json::value title = dataset["dct:title"];

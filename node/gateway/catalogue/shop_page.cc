@@ -273,7 +273,9 @@ Result<Answer> shop_page(const LedgerService& ledger, Indexes& indexes, const Ca
         cursor = score.is_zero() ? "" : score.to_string() + '_';
         cursor += std::to_string(time) + '_' + id;
         const bool is_sale = way == "sale";
-        if (auto shown = is_sale ? offer_json(state, ledger.chain(), id, viewer, call.received, effective) : shop_dataset_json(provided, id)) {
+        if (auto shown =
+                is_sale ? offer_json(state, ledger.chain(), id, viewer, call.received, effective)
+                        : shop_dataset_json(provided, id)) {
             (is_sale ? offers : datasets).emplace_back(*std::move(shown));
             sequence.emplace_back(id);
         } else {

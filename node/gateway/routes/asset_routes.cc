@@ -27,6 +27,7 @@
 #include "node/gateway/views/listing.h"
 #include "node/gateway/views/payments.h"
 #include "node/gateway/views/present_time.h"
+#include "node/gateway/views/provision_view.h"
 #include "node/gateway/views/receipt_json.h"
 #include "node/gateway/views/record_access.h"
 #include "node/gateway/views/review_view.h"
@@ -34,7 +35,6 @@
 #include "node/gateway/views/sale_view.h"
 #include "node/gateway/views/series_view.h"
 #include "node/gateway/views/trace_view.h"
-#include "node/gateway/views/provision_view.h"
 #include "node/gateway/views/transaction_view.h"
 
 namespace sanquan::node {
@@ -132,7 +132,8 @@ Result<Answer> show_asset(const RouteContext& context, const Call& call,
     add_series(*state.view, block, code, body);
     add_review(*state.view, block, code, viewer, body);
     add_copies(state, context.ledger.chain(), code, asset, viewer, body);
-    SANQUAN_TRY(ProvisionView(context.ledger, state, call, viewer).add_whole(context.indexes->provisions(), code, body));
+    SANQUAN_TRY(ProvisionView(context.ledger, state, call, viewer)
+                    .add_whole(context.indexes->provisions(), code, body));
     return json_answer(stamp_of(state), std::move(body));
 }
 

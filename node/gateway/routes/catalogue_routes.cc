@@ -6,14 +6,14 @@
 #include <string>
 #include <utility>
 
+#include "contracts/core/records.h"
 #include "ledger/model/asset_code.h"
+#include "ledger/model/state_keys.h"
 #include "node/gateway/catalogue/dcat.h"
 #include "node/gateway/routes/routes.h"
 #include "node/gateway/views/asset_access.h"
-#include "node/gateway/views/provision_view.h"
-#include "contracts/core/records.h"
-#include "ledger/model/state_keys.h"
 #include "node/gateway/views/listing.h"
+#include "node/gateway/views/provision_view.h"
 
 namespace sanquan::node {
 namespace {
@@ -51,15 +51,20 @@ Result<std::string> read_dcat_portal(const Call& call) {
     return portal;
 }
 
-DcatFacts dcat_facts(ProvisionView& provided, const CatalogueEntry& entry, const std::string& portal) {
+DcatFacts dcat_facts(ProvisionView& provided, const CatalogueEntry& entry,
+                     const std::string& portal) {
     DcatFacts facts;
     const auto provision = provided.find(entry.code);
     if (provision && provision->way == ProvisionWay::kOpen) {
         const ProvidedFile file = provided.file(entry, *provision);
         const std::string& origin = portal.empty() ? file.origin : portal;
         if (file.state == Code::kOk && !origin.empty()) {
-            facts.download = {file.name, origin + file.path, file.terms, to_hex(file.edition.content()),
-                              provided.now().chain.content_hash(), file.edition.size()};
+            facts.download = {file.name,
+                              origin + file.path,
+                              file.terms,
+                              to_hex(file.edition.content()),
+                              provided.now().chain.content_hash(),
+                              file.edition.size()};
         }
     }
     // An entry that only describes data kept elsewhere does not change by being imported.
@@ -110,7 +115,8 @@ Result<Answer> show_catalogue(const LedgerService& ledger, const Call& call, con
     };
     SANQUAN_TRY_ASSIGN(Page page, read_page(ledger, call, "asset/", is_asset_cursor,
                                             listable_assets(std::nullopt), show));
-    json::object body = dcat_catalogue(form, chain, catalogue_publisher(*ledger.state().view), std::move(page.items));
+    json::object body = dcat_catalogue(form, chain, catalogue_publisher(*ledger.state().view),
+                                       std::move(page.items));
     if (!page.next_cursor.empty()) {
         body["next_cursor"] = page.next_cursor;
     }
@@ -131,7 +137,8 @@ Result<Answer> show_catalogue_dataset(const LedgerService& ledger, const Call& c
     }
     const CatalogueEntry entry = load_entry(*state.view, code);
     ProvisionView provided(ledger, state, call, std::nullopt);
-    json::object body = dcat_dataset(form, ledger.chain().id.hex(), entry, dcat_facts(provided, entry, portal));
+    json::object body =
+        dcat_dataset(form, ledger.chain().id.hex(), entry, dcat_facts(provided, entry, portal));
     if (form != DcatForm::kUs) {
         body["@context"] = dcat_context();
     }

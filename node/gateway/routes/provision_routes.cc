@@ -63,7 +63,8 @@ Result<Answer> statement_page(const RouteContext& context, const Call& call, con
                 page.items.emplace_back(*std::move(shown));
             }
         }
-        if (++page.scanned < places.size() && (page.scanned == most || page.items.size() == limit)) {
+        if (++page.scanned < places.size() &&
+            (page.scanned == most || page.items.size() == limit)) {
             page.next_cursor = std::to_string(time) + '_' + id;
             break;
         }
@@ -93,7 +94,8 @@ Result<Answer> show_provision(const RouteContext& context, const Call& call,
     return json_answer(stamp_of(state), std::move(body));
 }
 
-Result<Answer> list_provisions(const RouteContext& context, const Call& call, const Viewer& viewer) {
+Result<Answer> list_provisions(const RouteContext& context, const Call& call,
+                               const Viewer& viewer) {
     using enum StatementList::By;
     const std::string side = call.parameter("side").value_or("provider");
     if (side != "provider" && side != "recipient") {
@@ -115,9 +117,9 @@ Result<Answer> list_provisions(const RouteContext& context, const Call& call, co
         return stands ? ShownStatement(provided.dataset(record.asset(), *provision))
                       : ShownStatement();
     };
-    const StatementList list = side == "provider"
-                                   ? StatementList{kProvisionForm, kSigner, viewer.organisation}
-                                   : StatementList{kDeliveryConsentForm, kNamed, viewer.organisation};
+    const StatementList list =
+        side == "provider" ? StatementList{kProvisionForm, kSigner, viewer.organisation}
+                           : StatementList{kDeliveryConsentForm, kNamed, viewer.organisation};
     return statement_page(context, call, viewer, {list}, show);
 }
 
@@ -160,8 +162,8 @@ Result<Answer> list_data_applications(const RouteContext& context, const Call& c
     }
     SANQUAN_TRY_ASSIGN(const auto lists, application_lists(context.ledger, call, viewer));
     const auto show = [&](const ProvisionView& provided, const wire::StatementRecord& record) {
-        const bool fits =
-            !status || status == reports::application_status(provided.view(), provided.now(), record);
+        const bool fits = !status || status == reports::application_status(provided.view(),
+                                                                           provided.now(), record);
         return fits ? ShownStatement(provided.application(record)) : ShownStatement();
     };
     return statement_page(context, call, viewer, lists, show);
@@ -191,10 +193,22 @@ void add_provision_routes(Router& router, const RouteContextPtr& context) {
             return read(*context, call, viewer);
         };
     };
-    router.add({"GET", "/v1/assets/{code}/provision", {}, public_list(router, context, with_context(show_provision))});
-    router.add({"GET", "/v1/assets/{code}/holders", {"cursor", "limit"}, member_list(router, context, with_context(list_data_holders))});
-    router.add({"GET", "/v1/provisions", {"side", "way", "cursor", "limit"}, member_list(router, context, with_context(list_provisions))});
-    router.add({"GET", "/v1/applications", {"side", "asset", "status", "cursor", "limit"}, member_list(router, context, with_context(list_data_applications))});
+    router.add({"GET",
+                "/v1/assets/{code}/provision",
+                {},
+                public_list(router, context, with_context(show_provision))});
+    router.add({"GET",
+                "/v1/assets/{code}/holders",
+                {"cursor", "limit"},
+                member_list(router, context, with_context(list_data_holders))});
+    router.add({"GET",
+                "/v1/provisions",
+                {"side", "way", "cursor", "limit"},
+                member_list(router, context, with_context(list_provisions))});
+    router.add({"GET",
+                "/v1/applications",
+                {"side", "asset", "status", "cursor", "limit"},
+                member_list(router, context, with_context(list_data_applications))});
 }
 
 }  // namespace sanquan::node

@@ -70,10 +70,10 @@ TimeMs last_change(const ReadView& view, const CatalogueEntry& entry) {
     const auto last =
         contracts::find_edition(view, entry.code, contracts::edition_count(view, entry.code))
             .value_or(wire::EditionRecord());
-    return TimeMs{std::max({entry.registration.registered_ms(),
-                            contracts::or_blank(revision)->time_ms(), last.published_ms(),
-                            last.withdrawn_ms(),
-                            newest_provided_edition(view, entry.code).published_ms()})};
+    return TimeMs{
+        std::max({entry.registration.registered_ms(), contracts::or_blank(revision)->time_ms(),
+                  last.published_ms(), last.withdrawn_ms(),
+                  newest_provided_edition(view, entry.code).published_ms()})};
 }
 
 Result<std::vector<StatementPlace>> find_places(ProvisionIndex& index, const Call& call,
@@ -229,7 +229,9 @@ Status ProvisionView::add_whole(ProvisionIndex& index, const std::string& code,
             {kDataApplicationForm, StatementList::By::kSigner, viewer_->organisation, code}};
         const StatementPlace later{state_.time.value + 1, ""};
         SANQUAN_TRY_ASSIGN(const auto newest, find_places(index, call_, own, later, 1));
-        if (const auto record = newest.empty() ? std::nullopt : contracts::find_statement(view(), newest.front().second)) {
+        if (const auto record = newest.empty()
+                                    ? std::nullopt
+                                    : contracts::find_statement(view(), newest.front().second)) {
             shown["application"] = application(*record);
         }
     }
@@ -254,7 +256,8 @@ json::object ProvisionView::application(const wire::StatementRecord& record) con
                        {"status", kApplicationStatusWords.at(static_cast<std::size_t>(status))}};
     if (const auto answer = contracts::find_statement(view(), record.answer())) {
         add_if_stated(shown, "answered_ms", answer->made_ms());
-        add_if_stated(shown, "answer_reason", contracts::statement_value(answer->terms(), "reason"));
+        add_if_stated(shown, "answer_reason",
+                      contracts::statement_value(answer->terms(), "reason"));
     }
     if (awaits_answer(status) && is_viewer(provider)) {
         shown["approval"] = operations_to_sign(steps::approval_operations(view(), now_, record));

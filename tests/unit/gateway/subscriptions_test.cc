@@ -112,6 +112,10 @@ TEST_CASE("the routes answer hosts and reviewers as their table says", "[gateway
     run_route_table("hosting.table");
 }
 
+TEST_CASE("the routes of provided data answer as their table says", "[gateway][provision]") {
+    run_route_table("provided.table");
+}
+
 TEST_CASE("a member follows the changes to its own refunds, and to no others",
           "[gateway][editions]") {
     const Bytes key = keys::refund("O-" + std::string(24, '1'));
