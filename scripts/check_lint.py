@@ -130,7 +130,7 @@ def add_options(parser: argparse.ArgumentParser) -> None:
 def select(root: Path, names: list[str], path: Path) -> list[str]:
     """The files at or below `path`. A mistyped path must not pass as clean."""
     path = path.resolve()
-    found = [name for name in names if (root / name).is_relative_to(path)]
+    found = [name for name in names if f"{root}/{name}/".startswith(f"{path}/")]
     if not found:
         sys.exit(f"{path} is not a file or folder of the project")
     return found
