@@ -1,7 +1,8 @@
 #!/usr/bin/env python3
 """Provides 25 and 250 datasets from one table through a host, on a strict network where each party has only its own key.
 
-The aims are at most 12 times as long, the same commands, and one screen of output. The public notice is not timed, because it would flatter the ratio.
+The aims are at most 12 times as long, the same commands, and one screen of output.
+The public notice is not timed, because it would flatter the ratio.
 """
 
 import argparse
@@ -13,7 +14,7 @@ import time
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parent.parent / "e2e"))
 from harness import note, run, table, verdict
 from network import expect, wait_for
-from provide_cases import HOST, INVENTORY, OFFICE, write_inventory
+from provide_cases import INVENTORY, OFFICE, enter_parties, write_inventory
 from trade_fixture import Trade
 
 APPROVE = ("approve", "--all", "--from", OFFICE, "--yes")
@@ -26,7 +27,7 @@ def measure(programs: pathlib.Path, count: int) -> tuple[float, int, int]:
     seconds: list[float] = []
     lines = 0
     with Trade(programs) as trade:
-        trade.serve("--host", alias=HOST)
+        enter_parties(trade)
         write_inventory(trade, "spots", count)
 
         def timed(alias: str, *words: str) -> str:

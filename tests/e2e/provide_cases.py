@@ -5,8 +5,16 @@ from typing import Any
 from network import expect, wait_for
 from trade_fixture import Trade
 
-OFFICE, NEIGHBOUR, HOST = "leading-group", "informatisation-authority", "data-exchange"
+OFFICE, NEIGHBOUR, HOST = "tourism-bureau", "transport-bureau", "data-exchange"
 INVENTORY = ("provide", "--table", "inventory.csv", "--sector", "Tourism", "--host", HOST)
+
+
+def enter_parties(trade: Trade) -> None:
+    for bureau in (OFFICE, NEIGHBOUR):
+        trade.run(bureau, "join", bureau, "--kind", "GOVERNMENT_BODY")
+        for office in ("informatisation-authority", HOST):
+            trade.run(office, "approve", trade.home(bureau) / f"{bureau}.application.json")
+    trade.serve("--host", alias=HOST)
 
 
 def write_inventory(trade: Trade, name: str, count: int) -> None:
@@ -36,13 +44,13 @@ def settle(trade: Trade, *command: str) -> list[dict[str, Any]]:
 def provide_inventory(bin_dir: str) -> None:
     """A repeated table signs nothing, and undoes no withdrawal. An imported entry is not registered twice."""
     with Trade(bin_dir) as trade:
-        trade.serve("--host", alias=HOST)
+        enter_parties(trade)
         home = trade.home(OFFICE)
         write_inventory(trade, "spots", 6)
-        (home / "catalogue.csv").write_text("名称,开放属性\nspots0,无条件开放\n")
+        (home / "catalogue.csv").write_text("名称,提供单位,开放属性\nspots0,文旅局,无条件开放\n")
         trade.run(OFFICE, "import", "catalogue", "catalogue.csv", "--owner", OFFICE, "--sector", "Tourism")
         first = trade.answer(OFFICE, *INVENTORY)["datasets"]
-        expect(f"only the imported entry is not registered: {first}", ["register" in one["signed"] for one in first] == [False] + [True] * 5)
+        expect(f"only new rows are registered: {first}", ["register" in one["signed"] for one in first] == [False] + [True] * 5)
         datasets = settle(trade, *INVENTORY)
         expect(f"only open data has an address: {datasets}", ["address" in one for one in datasets] == [True, False, False] * 2)
         expect("a repeat signs nothing", not any(one["signed"] for one in trade.answer(OFFICE, *INVENTORY)["datasets"]))
