@@ -79,7 +79,7 @@ std::optional<Provision> find_provision(const ReadView& view, const Context& con
         return provision;
     }
     if (const auto refusal = statement_in_force(
-            view, context.time, {kProvisionRefusalForm, subject, provision.statement})) {
+            view, context.time, {"provision-refusal", subject, provision.statement})) {
         provision.refusal = statement_value(refusal->terms(), "reason");
     }
     provision.awaits_authority = provision.refusal.empty();

@@ -119,7 +119,9 @@ class StepReader {
         steps::Question asked = question(code, offices);
         asked.intent = intent;
         const std::size_t rows_before = listings_.rows_read();
-        SANQUAN_TRY_ASSIGN(asked.listings, listings_.of(state_, code));
+        if (!intent.price.currency().empty() || !steps::visible_provision(asked)) {
+            SANQUAN_TRY_ASSIGN(asked.listings, listings_.of(state_, code));
+        }
         // SECURITY: rows that the reader may not see must not move the end of a page.
         if (asked.insight == steps::Insight::kWhole) {
             visible_rows_ += listings_.rows_read() - rows_before;

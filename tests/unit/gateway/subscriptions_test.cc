@@ -108,6 +108,10 @@ TEST_CASE("the routes of subscriptions answer as their table says", "[gateway][e
     run_route_table("subscriptions.table");
 }
 
+TEST_CASE("the steps lead to a provision as their table says", "[gateway][provision]") {
+    run_route_table("provision_steps.table");
+}
+
 TEST_CASE("the routes answer hosts and reviewers as their table says", "[gateway][hosting]") {
     run_route_table("hosting.table");
 }
