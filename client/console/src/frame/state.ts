@@ -16,3 +16,5 @@ export const revision = ref(0);
 export const hasRules4 = () => (status.value?.rules ?? 1) >= 4;
 /** Calendars, accounts of orders, commitments and debts begin with rules version 5. */
 export const hasRules5 = () => (status.value?.rules ?? 1) >= 5;
+/** Data without a price, and applications for it, begin with rules version 6. */
+export const hasRules6 = () => (status.value?.rules ?? 1) >= 6;

@@ -9,6 +9,8 @@ import DisputeSummary from '../../shared/disputes/DisputeSummary.vue';
 import ActionButtons from '../../shared/forms/ActionButtons.vue';
 import ListingChecks from '../../shared/listings/ListingChecks.vue';
 import DraftTitle from '../../shared/notices/DraftTitle.vue';
+import ApplicationFacts from '../../shared/provision/ApplicationFacts.vue';
+import ProvisionFacts from '../../shared/provision/ProvisionFacts.vue';
 import { loadStatement } from '../../shared/records/statements';
 import RequestWords from '../../shared/reviews/RequestWords.vue';
 import GroupTask from './GroupTask.vue';
@@ -53,6 +55,8 @@ const linkLabel = computed(() => {
       <p v-else>{{ taskSentence(task, background.data) }}</p>
     </template>
     <p v-if="task.kind === 'referral'" translate="no">{{ visible(task.about ?? '') }}</p>
+<ApplicationFacts v-if="background.data?.application" :application="background.data.application" hides-status />
+<dl v-if="background.data?.way?.provision" class="facts"><ProvisionFacts :of="background.data.way.provision" /></dl>
     <p class="desk-facts">
       <span class="badge">{{ kindName(task) }}</span>
       <span v-if="taskDetail(task)">{{ taskDetail(task) }}</span>

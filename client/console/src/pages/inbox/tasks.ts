@@ -15,6 +15,8 @@ import { vote } from '../../shared/governance/votes';
 import { approve, refuse } from '../../shared/listings/actions';
 import { ON_DISPUTE_PAGE } from '../../shared/notices/waiting';
 import { accept, cancel, complain, deliver, settle } from '../../shared/orders/actions';
+import { applicationActions } from '../../shared/provision/applications';
+import { decideProvision } from '../../shared/provision/moves';
 import { loadRecord, myId, type Negotiation, type Order } from '../../shared/records/records';
 import { ANSWER_FORM } from '../../shared/records/statements';
 import { answerRequest, CONSENT_FORM } from '../../shared/reviews/file-requests';
@@ -24,6 +26,7 @@ import { answerAgreement, decideBreach } from './actions/agreements';
 import { custodyActions, custodyLink } from './actions/bank';
 import { customerActions, customerLink, editionOf } from './actions/customers';
 import { keyActions, keyLink } from './actions/keys';
+import { isAboutProvision, loadProvisionCase, type ProvisionCase } from './actions/provision';
 import { decideStop, judgeAnswer, ratify } from './actions/stops';
 
 export interface Kind {
@@ -66,7 +69,7 @@ export const isRequest = (task: Task) => formOf(task) === ANSWER_FORM;
 export const isFileRequest = (task: Task) => formOf(task) === CONSENT_FORM;
 
 /** What the node's row leaves out, for the few kinds whose words or buttons depend on it. */
-interface Background {
+interface Background extends ProvisionCase {
   isBuyer?: boolean;
   /** The case whose final ruling this task pays. */
   ruled?: Case;
@@ -76,7 +79,8 @@ interface Background {
 /** The row names its step only by this title. */
 const OFFER_TITLE = 'Listing';
 
-export async function loadBackground({ kind, subject, title }: Task): Promise<Background> {
+export async function loadBackground({ kind, subject, title, asset }: Task): Promise<Background> {
+if (isAboutProvision(kind)) return loadProvisionCase(kind, subject, asset);
   if (kind === 'negotiate')
     return { isBuyer: (await loadRecord<Negotiation>(`negotiation/${subject}`)).consumer === myId() };
   if (kind === 'settle-deposit') return { isBuyer: (await loadRecord<Order>(`order/${subject}`)).buyer === myId() };
@@ -95,7 +99,9 @@ export function taskSentence(task: Task, { ruled, endedListing }: Background = {
   return task.mayRefer ? sentence + t('', ' ') + kindSentence('refer') : sentence;
 }
 
-export function taskActions(task: Task, { isBuyer, ruled }: Background = {}): Action[] {
+export function taskActions(task: Task, { isBuyer, ruled, way, application }: Background = {}): Action[] {
+if (way) return decideProvision(way);
+if (application) return applicationActions(application);
   if (ruled) return [carryOut(ruled)];
   const { kind, subject } = task;
   const flag = (name: string) => flagOf(task, name);
@@ -173,6 +179,7 @@ function stopLink(stop: string): string {
 export function taskLink(task: Task, { isBuyer }: Background = {}): string | undefined {
   const { kind, subject, command } = task;
   if (isDispute(task)) return link('dispute', subject);
+if (isAboutProvision(kind)) return link('product', task.asset ?? subject);
   const special = customerLink(task) ?? keyLink(kind, subject) ?? custodyLink(kind, subject);
   if (special) return special;
   if (['confirm-copy', 'release-key', 'check-copy', 'settle-deposit', 'deposit-ends'].includes(kind))

@@ -1,7 +1,7 @@
 <!-- The policy's targets against the ledger: the report `targets`. -->
 <script setup lang="ts">
 import { count, dateTime, language, LoadState, t, useLoad } from '../../frame';
-import { getNet } from '../../shared/figures/figures';
+import { loadTargets } from '../../shared/figures/figures';
 import { rowsOf } from '../../shared/records/tables';
 
 interface Target {
@@ -13,7 +13,7 @@ interface Target {
   met?: string;
 }
 
-const report = useLoad(() => getNet('/v1/reports/targets', { lang: language.value }));
+const report = useLoad(() => loadTargets({ lang: language.value }));
 const stuck = () => rowsOf<{ excluded: string }>(report.data, 'repeats').filter((row) => row.excluded === 'yes').length;
 </script>
 

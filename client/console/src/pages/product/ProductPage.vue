@@ -8,6 +8,7 @@ import OfferTab from './OfferTab.vue';
 import { isListingId, loadSubject } from './subject';
 
 // A buyer need not wait for the other tabs.
+const DatasetTab = defineAsyncComponent(() => import('./dataset/DatasetTab.vue'));
 const SaleTab = defineAsyncComponent(() => import('./sale/SaleTab.vue'));
 const CustomersTab = defineAsyncComponent(() => import('./CustomersTab.vue'));
 const RecordTab = defineAsyncComponent(() => import('./record/RecordTab.vue'));
@@ -19,6 +20,7 @@ const earlier = computed(() => route.query.earlier);
 const loaded = useLoad(() => loadSubject(id, Boolean(earlier.value)));
 const product = computed(() => loaded.data?.product);
 const asset = computed(() => loaded.data?.asset);
+const provision = computed(() => loaded.data?.provision);
 const isReader = (party?: string) => Boolean(party) && party === me.value?.id;
 const sells = computed(() => isReader(product.value?.listing.seller));
 const manages = computed(() => sells.value || isReader(product.value?.listing.terms.exchange));
@@ -30,11 +32,12 @@ watchEffect((onCleanup) => {
 
 const tabs = computed(() =>
   [
+{ id: 'dataset', title: t('数据介绍', 'Dataset'), isShown: provision.value },
     { id: 'offer', title: t('商品介绍', 'Offer'), isShown: product.value },
     {
       id: 'sale',
-      title: t('销售与交付', 'Sale'),
-      isShown: isOwn.value || (me.value && !product.value) || route.query.tab === 'sale',
+      title: provision.value ? t('提供与交付', 'Provision') : t('销售与交付', 'Sale'),
+      isShown: isOwn.value || (me.value && !product.value && !provision.value) || route.query.tab === 'sale',
     },
     { id: 'customers', title: t('客户', 'Customers'), isShown: manages.value },
     { id: 'record', title: t('登记信息', 'Record'), isShown: true },
@@ -47,6 +50,7 @@ const tabs = computed(() =>
 const tab = computed(() => {
   if (tabs.value.some((one) => one.id === route.query.tab)) return route.query.tab;
   if (isOwn.value && !isListingId(id)) return 'sale';
+if (provision.value && !isListingId(id)) return 'dataset';
   return product.value ? 'offer' : 'record';
 });
 </script>
@@ -59,14 +63,16 @@ const tab = computed(() => {
         <a :href="link('shop')">{{ titles.shop }}</a> ›
         <a :href="link('shop', '', { sector: product.listing.sector })">{{ sectorName(product.listing.sector) }}</a>
       </template>
+<a v-else-if="provision" :href="link('shop')">{{ titles.shop }}</a>
       <a v-else-if="asset" :href="link('asset')">{{ titles.asset }}</a>
     </p>
-    <h1 translate="no">{{ text(asset?.dataset.dataset?.title) || titles.product }}</h1>
+    <h1 translate="no">{{ text(asset?.dataset.dataset?.title ?? provision?.title) || titles.product }}</h1>
   </div>
   <LoadState :of="loaded">
     <template v-if="asset">
       <PageTabs :label="t('产品栏目', 'Sections of the product')" :current="tab" :tabs="tabs" />
       <OfferTab v-if="tab === 'offer' && product" :product="product" :manages="manages" />
+<DatasetTab v-else-if="tab === 'dataset' && provision" :provision="provision" />
       <CustomersTab
         v-else-if="tab === 'customers' && product"
         :key="product.listing.id"
@@ -79,6 +85,7 @@ const tab = computed(() => {
       <SaleTab v-else-if="me" :code="asset.code" />
       <SignInPrompt v-else />
     </template>
+<DatasetTab v-else-if="provision" :provision="provision" />
   </LoadState>
   <!-- The history's list of statements brings its own. -->
   <ActionDialog v-if="tab !== 'history'" :key="tab" />

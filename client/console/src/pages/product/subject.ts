@@ -3,6 +3,7 @@ import type { api } from '@sanquan/client';
 import { get, me } from '../../frame';
 import { loadOffers } from '../../shared/listings/offers';
 import { inOrder } from '../../shared/listings/products';
+import { loadProvision, type Provision } from '../../shared/provision/provision';
 import { loadListings } from '../../shared/records/records';
 import { loadProduct, type Product } from './product';
 
@@ -18,8 +19,22 @@ async function findProduct(asset: string): Promise<Product | undefined> {
   return found && loadProduct(found.id, false);
 }
 
-export async function loadSubject(id: string, earlier: boolean): Promise<{ asset: api.Asset; product?: Product }> {
+interface Subject {
+asset?: api.Asset;
+product?: Product;
+provision?: Provision;
+}
+
+export async function loadSubject(id: string, earlier: boolean): Promise<Subject> {
   // Some readers of an asset may not see its listings, and its record must still open.
   const product = await (isListingId(id) ? loadProduct(id, earlier) : findProduct(id).catch(() => undefined));
-  return { product, asset: product?.asset ?? (await get<api.Asset>(`/v1/assets/${encodeURIComponent(id)}`)) };
+try {
+const asset = product?.asset ?? (await get<api.Asset>(`/v1/assets/${encodeURIComponent(id)}`));
+return { product, asset, provision: asset.provision && (await loadProvision(asset.code)) };
+} catch (error) {
+// A visitor may read about data on application, although its record is for members.
+const provision = await loadProvision(id).catch(() => undefined);
+if (!provision) throw error;
+return { provision };
+}
 }

@@ -3,6 +3,7 @@
 import { computed } from 'vue';
 import { errorText, explain, link, t, useLoad } from '../../frame';
 import PriceTag from '../../shared/listings/PriceTag.vue';
+import { wayName } from '../../shared/provision/provision';
 import type { Listing } from '../../shared/records/records';
 import { loadWay, saleState, stepTitle } from '../../shared/selling/way';
 
@@ -16,6 +17,7 @@ const listing = computed(() => listings?.get(way.data?.listing ?? ''));
   <div data-test="product">
     <h2>
       <a :href="link('product', code)" translate="no">{{ title }}</a>
+<span v-if="way.data?.provision" class="badge">{{ wayName(way.data.provision.way) }}</span>
       <span v-if="state" class="badge" :class="state.tone">{{ state.title }}</span>
     </h2>
     <p v-if="way.error" class="muted">{{ errorText(way.error) }}</p>

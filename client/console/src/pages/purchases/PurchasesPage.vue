@@ -1,12 +1,13 @@
 <!-- What the organisation has bought, with its orders, licences and negotiations. Only the open tab asks the node. -->
 <script setup lang="ts">
 import { computed } from 'vue';
-import { hasRules4, link, me, PageTabs, revision, route, SignInPrompt, t } from '../../frame';
+import { hasRules4, hasRules6, link, me, PageTabs, revision, route, SignInPrompt, t } from '../../frame';
 import ActionDialog from '../../shared/forms/ActionDialog.vue';
 import NegotiationList from '../../shared/listings/NegotiationList.vue';
 import OrderList from '../../shared/orders/OrderList.vue';
 import HoldingsTab from './HoldingsTab.vue';
 import LicencesTab from './LicencesTab.vue';
+import ReceivedTab from './ReceivedTab.vue';
 
 // An exchange comes here for the orders of its members.
 const isExchange = computed(() => me.value?.roles.includes('exchange'));
@@ -17,6 +18,7 @@ const tabs = computed(() => {
     ...(isExchange.value ? [orders, ...holdings] : [...holdings, orders]),
     { id: 'licences', title: t('授权', 'Licences') },
     { id: 'offers', title: t('议价', 'Negotiations') },
+...(hasRules6() ? [{ id: 'applications', title: t('申请与共享', 'Applications and shared data') }] : []),
   ].map((tab) => ({ ...tab, href: link('purchases', tab.id) }));
 });
 const current = computed(() => (tabs.value.find(({ id }) => id === route.id) ?? tabs.value[0]).id);
@@ -51,6 +53,7 @@ const refresh = () => revision.value++;
         <HoldingsTab v-if="current === 'holdings'" />
         <OrderList v-else-if="current === 'orders'" :side="side" />
         <LicencesTab v-else-if="current === 'licences'" />
+<ReceivedTab v-else-if="current === 'applications'" />
         <NegotiationList v-else side="buyer" />
       </div>
     </template>

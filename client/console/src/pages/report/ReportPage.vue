@@ -22,7 +22,7 @@ const loaded = useLoad(async () => {
   const at = figures.report.height;
   const [steps, targets, cases] = await Promise.all([
     loadDays(figures, period),
-    getNet('/v1/reports/targets', { at, lang: 'zh' }),
+    loadTargets({ at, lang: 'zh' }),
     loadCases({ ...periodQuery(period), at, currency: figures.currency, limit: CASES_NAMED }),
   ]);
   return { which, period, figures: { ...figures, steps }, targets, cases };

@@ -21,9 +21,9 @@ defineProps<{ report: Sheet }>();
       <tr v-for="row in rowsOf<Target>(report, 'targets')" :key="row.measure">
         <td>{{ t(row.name_zh, row.name) }}</td>
         <td class="num">{{ count(row.reached) }}</td>
-        <td class="num">{{ count(row.target) }}</td>
+        <td class="num">{{ row.target ? count(row.target) : '–' }}</td>
         <td class="num">
-          <span class="badge" :class="row.met === 'yes' ? 'good' : 'warn'">{{
+          <span v-if="row.target" class="badge" :class="row.met === 'yes' ? 'good' : 'warn'">{{
             row.met === 'yes' ? t('已达标', 'Met') : t('未达标', 'Not met')
           }}</span>
         </td>

@@ -1,11 +1,13 @@
 <!-- The first page: what this market is, and what is on offer. One request fills it. -->
 <script setup lang="ts">
 import { computed, ref, watch } from 'vue';
-import { assetTitle, count, go, link, me, parseMoney, route, sectorName, siteName, t } from '../../frame';
+import { assetTitle, count, get, go, link, me, parseMoney, route, sectorName, siteName, t, type Query } from '../../frame';
 import { useOffers, type ShopAnswer } from '../../shared/listings/offers';
 import { productsOf } from '../../shared/listings/products';
 import PagedList from '../../shared/lists/PagedList.vue';
 import { usePages } from '../../shared/lists/paging';
+import { wayName } from '../../shared/provision/provision';
+import DatasetCard from './DatasetCard.vue';
 import OfferCard from './OfferCard.vue';
 import ShopFilters from './ShopFilters.vue';
 
@@ -20,17 +22,34 @@ const order = computed(() => {
   return route.query.q && route.query.order !== 'newest' ? 'relevance' : undefined;
 });
 const question = () => ({ ...filter.value, order: order.value });
-const isFiltered = computed(() => Object.values(filter.value).some(Boolean));
-const offers = usePages('/v1/shop', question, (answer: ShopAnswer) => answer.offers, CARDS);
+const isFiltered = computed(() => [route.query.way, ...Object.values(filter.value)].some(Boolean));
+// An older node knows no `way`, and the first page should not wait to learn the node's version.
+const read = (path: string, query: Query) => get<ShopAnswer>(path, query).catch((error: { code?: string }) => error.code === 'BAD_REQUEST' ? get<ShopAnswer>(path, { ...query, way: undefined }) : Promise.reject(error));
+function itemsOf({ offers, datasets = [], sequence = [] }: ShopAnswer) {
+const placeOf = (item: { id?: string; asset: string }) => sequence.indexOf(item.id ?? item.asset);
+return [...offers, ...datasets].sort((a, b) => placeOf(a) - placeOf(b));
+}
+const offers = usePages('/v1/shop', () => ({ ...question(), way: route.query.way || 'all' }), itemsOf, CARDS, read);
+const onSale = computed(() => offers.items.filter((item) => 'id' in item));
 // In a shop of several pages, a product's other plans may stand on any of them.
 const isPaged = computed(() => offers.cursors.length > 0 || Boolean(offers.load.data?.next));
-const offersOf = useOffers(() => (isPaged.value ? offers.items.map(({ asset }) => asset) : []), question);
-const products = computed(() => productsOf(offers.items, offersOf, isByPrice.value));
+const offersOf = useOffers(() => (isPaged.value ? onSale.value.map(({ asset }) => asset) : []), question);
+const products = computed(() => {
+const placeOf = (asset: string) => offers.items.findIndex((item) => item.asset === asset);
+const all = [...productsOf(onSale.value, offersOf, isByPrice.value), ...offers.items.filter((item) => 'way' in item)];
+if (onSale.value.length === offers.items.length) return all;
+return all.sort((a, b) => placeOf([a].flat()[0].asset) - placeOf([b].flat()[0].asset));
+});
 const answer = computed(() => offers.load.data?.answer);
+const ways = computed(() => {
+const { open, application } = answer.value?.ways ?? {};
+if (!open && !application && !route.query.way) return [];
+return [{ way: undefined, title: t('全部数据', 'All data') }, ...['open', 'application'].map((way) => ({ way, title: wayName(way) })), { way: 'sale', title: t('在售产品', 'For sale') }];
+});
 const sectors = computed(() => [...new Set([...(answer.value?.sectors ?? []), filter.value.sector])].filter(Boolean));
 const found = computed(() => {
   const total = count(isPaged.value ? answer.value?.total : products.value.length);
-  return t(`${total} 项在售`, `${total} ${total === '1' ? 'offer' : 'offers'}`);
+  return t(`${total} 项${ways.value.length ? '数据' : '在售'}`, `${total} ${total === '1' ? 'offer' : 'offers'}`);
 });
 const empty = computed(() =>
   isFiltered.value
@@ -73,6 +92,9 @@ watch(
       <button class="button primary large">{{ t('搜索', 'Search') }}</button>
     </form>
   </section>
+<nav v-if="ways.length" class="chips" :aria-label="t('提供方式', 'Way of provision')">
+<a v-for="{ way, title } in ways" :key="title" :href="link('shop', '', { ...route.query, way })" :aria-current="way === route.query.way ? 'true' : undefined">{{ title }}</a>
+</nav>
   <nav v-if="sectors.length" class="chips" :aria-label="t('行业', 'Sectors')">
     <a
       v-for="sector in [undefined, ...sectors]"
@@ -98,7 +120,10 @@ watch(
   </div>
   <PagedList :of="offers" :empty="empty">
     <ul class="cards">
-      <OfferCard v-for="plans in products" :key="plans[0].id" :plans="plans" />
+      <template v-for="one in products" :key="Array.isArray(one) ? one[0].id : one.asset">
+<OfferCard v-if="Array.isArray(one)" :plans="one" />
+<DatasetCard v-else :dataset="one" />
+</template>
     </ul>
   </PagedList>
   <p v-if="!me" class="muted">

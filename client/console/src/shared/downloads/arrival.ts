@@ -13,8 +13,8 @@ import { cleanedContent, ownersSource, sourceOf } from './entitlement';
 import { openSpool } from './spool';
 import { probe, Transfer, type FileSource } from './transfer';
 
-/** A file that no order leads to. It is saved under the name of the edition `named`, or else of its dataset. */
-export type NamedSource = FileSource & { named?: api.Edition };
+/** A file that no order leads to. It is saved under the name of the edition `named`, or else under `name` or its dataset's. */
+export type NamedSource = FileSource & { named?: api.Edition; name?: string };
 
 export interface Arrival {
   state: 'running' | 'stopped' | 'saved' | 'wrong';
@@ -82,7 +82,8 @@ async function receive(
   const { source, edition } = given ? { source: given, edition: given.named } : await findSource(id);
   if (!source) return void arrivals.delete(id);
   const [{ content }, { dataset }] = [source, await loadContact(source)];
-  const name = edition ? editionName(dataset, edition) : fileName(dataset, source.asset);
+const entry = dataset && { ...dataset, identifier: given?.name || dataset.identifier };
+  const name = edition ? editionName(entry, edition) : fileName(entry, source.asset);
   const transfer = unfinished.get(id) ?? new Transfer(await openHasher(), await openSpool());
   unfinished.set(id, transfer);
   let shownMs = 0;

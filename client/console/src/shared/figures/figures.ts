@@ -41,6 +41,10 @@ export const getNet = (path: string, query: Query): Promise<Sheet> =>
     error.code === 'BAD_REQUEST' ? get<Sheet>(path, query) : Promise.reject(error),
   );
 
+/** It leads with the datasets that can be obtained, unless the node is too old to know them. */
+export const loadTargets = (query: Query): Promise<Sheet> =>
+getNet('/v1/reports/targets', { ...query, obtainable: true }).catch((error: { code?: string }) => error.code === 'BAD_REQUEST' ? getNet('/v1/reports/targets', query) : Promise.reject(error));
+
 export const hasNet = (report: Sheet) => rowsOf<Turnover>(report, 'totals').some((row) => row.net !== undefined);
 
 /** All parts rest on one height. Unless a currency is wanted, it is the yuan, or else the first with trades. */

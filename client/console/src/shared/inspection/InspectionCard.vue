@@ -7,7 +7,7 @@ import ColumnTable from './ColumnTable.vue';
 import { provenDifferences } from './differences';
 import { namesText } from './result';
 
-const { inspections } = defineProps<{ inspections: api.FileInspections }>();
+const { inspections } = defineProps<{ inspections: api.FileInspections; isProvided?: boolean }>();
 const counted = computed(() => inspections.office ?? inspections.seller);
 const contradictions = computed(() => {
   const { seller, office } = inspections;
@@ -60,7 +60,7 @@ const figures = ({ result, made_ms }: api.SignedInspection) => [
           {{
             inspections.office
               ? t('由主管部门统计并签署：', 'An office counted and signed this: ')
-              : t('由卖方自行统计并签署：', 'The seller counted and signed this: ')
+              : isProvided ? t('由提供方自行统计并签署：', 'The provider counted and signed this: ') : t('由卖方自行统计并签署：', 'The seller counted and signed this: ')
           }}<PartyName :id="counted.signer" />
         </p>
         <p v-if="!counted.result.identifiers">

@@ -10,3 +10,7 @@ export const hasRequests = computed(() => (status.value?.rules ?? 1) >= 3);
 export type Statement = api.StatementEntry;
 
 export const loadStatement = (id: string) => get<api.SignedStatement>(`/v1/statements/${encodeURIComponent(id)}`);
+
+/** A list repeats its field, and what is empty is left out. */
+export const valuesOf = (fields: Record<string, string | string[] | undefined>) =>
+  Object.entries(fields).flatMap(([name, given]) => [given].flat().flatMap((value) => (value ? { name, value } : [])));

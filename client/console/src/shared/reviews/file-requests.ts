@@ -3,13 +3,10 @@ import type { api } from '@sanquan/client';
 import { hasRules4, t } from '../../frame';
 import { action, just, primary, reasonField, withReason } from '../forms/form';
 import { loadList, myId } from '../records/records';
-import type { Statement } from '../records/statements';
+import { valuesOf, type Statement } from '../records/statements';
 
 export const REQUEST_FORM = 'file-request';
 export const CONSENT_FORM = 'file-consent';
-
-const valuesOf = (fields: Record<string, string | undefined>) =>
-  Object.entries(fields).flatMap(([name, value]) => (value ? { name, value } : []));
 
 export const reasonOf = ({ statement }: Statement) =>
   statement.terms.values.find(({ name }) => name === 'reason')?.value;

@@ -35,6 +35,8 @@ export interface Delivery extends Arrangement {
   /** Those that could take the asset. */
   hosts: Host[];
   isRaw?: boolean;
+/** It has no price, so a host may have it with the owner's consent. */
+isProvided?: boolean;
 }
 
 export async function loadArrangement(): Promise<Arrangement> {
@@ -68,7 +70,7 @@ async function awaitStart({ address }: Service, asset: string): Promise<boolean>
   return false;
 }
 
-export async function loadDelivery(asset: string, content: string): Promise<Delivery> {
+export async function loadDelivery(asset: string, content: string, isProvided = false): Promise<Delivery> {
   const isOffered = canDeliver.value;
   const arrangement = await loadArrangement();
   const { service, host, hosted } = arrangement;
@@ -78,17 +80,17 @@ export async function loadDelivery(asset: string, content: string): Promise<Deli
     return { ...arrangement, keeper, shelf, hosts: [], reach: await loadReach(myId(), asset, content) };
   }
   const hosts = isOffered ? await loadHostsFor(arrangement) : [];
-  const isRaw = hosts.length > 0 && (await isRawPublicData(asset, hosts[0].organisation, Boolean(service)));
+  const isRaw = !isProvided && hosts.length > 0 && (await isRawPublicData(asset, hosts[0].organisation, Boolean(service)));
   const mayAnswer = service && (!keeper || (await awaitStart(service, asset)));
   const reach: Reach = mayAnswer ? await loadReach(myId(), asset, content) : { state: service ? 'down' : 'none' };
-  return { ...arrangement, keeper, hosts: isRaw ? [] : hosts, isRaw, reach };
+  return { ...arrangement, keeper, hosts: isRaw ? [] : hosts, isRaw, isProvided, reach };
 }
 
-export function deliveryActions(asset: string, { service, host, keeper, shelf, hosts }: Delivery): Action[] {
+export function deliveryActions(asset: string, { service, host, keeper, shelf, hosts, isProvided }: Delivery): Action[] {
   return [
     keeper?.host ? leaveHost(shelf, asset) : undefined,
     keeper && service && moveService(service),
-    hosts.length > 0 && chooseHost(asset, hosts, Boolean(service)),
+    hosts.length > 0 && chooseHost(asset, hosts, Boolean(service), isProvided),
     isOwnConsole.value && !service && !host && setUpService(),
   ].filter((one) => !!one);
 }

@@ -14,8 +14,8 @@ export const hostReadsText = () =>
 
 export const rawDataText = () =>
   t(
-    '未经加工的公共数据不得代存，须留在贵方自己的系统内。',
-    'Raw public data is never hosted. It stays on your own systems.',
+    '未经加工的公共数据不得为出售而代存，须留在贵方自己的系统内。',
+    'Raw public data is never hosted for a sale. It stays on your own systems.',
   );
 
 export const hostField = (hosts: Host[]): Field => ({
@@ -33,20 +33,21 @@ export const hostField = (hosts: Host[]): Field => ({
   hint: hostReadsText(),
 });
 
-/** A seller has one address, so its own service must go first. */
-export const hostOperations = (asset: string, host: string, hasOwnService = false): wire.Operation[] => [
+/** A seller has one address, so its own service must go first. Raw public data needs the owner's consent. */
+export const hostOperations = (asset: string, host: string, { hasOwnService = false, consents = false } = {}): wire.Operation[] => [
   ...(hasOwnService ? [{ publish_service: {} }] : []),
+...(consents ? [{ make_statement: { form: 'hosting-consent', subject: `asset/${asset}`, values: [{ name: 'party', value: host }] } }] : []),
   { host_asset: { asset, host } },
 ];
 
 /** Only the ledger's rules know whether public data has been processed enough. */
 export async function isRawPublicData(asset: string, host: string, hasOwnService: boolean): Promise<boolean> {
-  const trial = { sender: myId(), operations: hostOperations(asset, host, hasOwnService) };
+  const trial = { sender: myId(), operations: hostOperations(asset, host, { hasOwnService }) };
   const { receipt } = await post<api.DryRun>('/v1/transactions:dry-run', trial);
   return receipt.results.some(({ code }) => code === 'RAW_DATA_NOT_HOSTED');
 }
 
-export const chooseHost = (asset: string, hosts: Host[], hasOwnService: boolean) =>
+export const chooseHost = (asset: string, hosts: Host[], hasOwnService: boolean, consents = false) =>
   (hasOwnService ? action : primary)(t('委托代存方交付', 'Let a host deliver it'), () => ({
     note: hasOwnService
       ? t(
@@ -55,7 +56,7 @@ export const chooseHost = (asset: string, hosts: Host[], hasOwnService: boolean)
         )
       : undefined,
     fields: [hostField(hosts)],
-    operations: ({ host }) => hostOperations(asset, host, hasOwnService),
+    operations: ({ host }) => hostOperations(asset, host, { hasOwnService, consents }),
   }));
 
 function leavingNote(shelf?: Shelf): string {

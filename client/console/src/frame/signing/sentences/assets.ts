@@ -159,6 +159,7 @@ export const assetWordings = {
   },
   async set_channel({ asset, channel, bodies }, read) {
     const [title, who] = [await read.title(asset), await read.parties(bodies)];
+if (channel === 'CHANNEL_SHARE' && !bodies.length) return t(`允许${title}依申请无偿提供`, `allow ${title} to be provided on application, free of charge`);
     return {
       CHANNEL_TRADE: t(`允许${title}有偿交易`, `allow ${title} to be traded for money`),
       CHANNEL_EXCHANGE: t(
@@ -173,8 +174,9 @@ export const assetWordings = {
       CHANNEL_UNSPECIFIED: t(`变更${title}的流通渠道`, `change how ${title} may circulate`),
     }[channel];
   },
-  async license_asset({ asset }, read) {
+  async license_asset({ asset, grant }, read) {
     const title = await read.title(asset);
+if (!grant) return t(`着手提供${title}`, `prepare to provide ${title}`);
     return t(`开始经营${title}`, `begin to operate ${title}`);
   },
   async process_asset({ asset, steps, edition }, read) {

@@ -8,19 +8,10 @@ import { hasRules5 } from '../../state';
 import type { Deed, Wordings } from './deed';
 import { inspectionDeed, promiseDeed } from './inspections';
 import { quoted, until, when } from './marks';
+import type { Occasion, Own } from './occasion';
 import { readOrder, statementText, subjectText } from './phrases';
+import { provisionDeeds } from './provision';
 import { unless, type Reading } from './reading';
-
-interface Occasion {
-  read: Reading;
-  terms: decoded.MakeStatement;
-  /** The subject and the addressees in words. */
-  about: string;
-  to: string;
-  /** A value that was taken is not listed again below the sentence. */
-  take(name: string): string;
-}
-type Own = (occasion: Occasion) => string | Deed | undefined | Promise<string | Deed | undefined>;
 
 const sumOf = (value: string) =>
   /^\d+ [A-Z]{3}$/.test(value) ? money(value.slice(0, -4), value.slice(-3)) : quoted(value);
@@ -55,7 +46,8 @@ function checkBooked(holder: string, asked: decoded.MakeStatement | undefined, {
 }
 
 const OWN = new Map<string, Own>(
-  Object.entries({
+  Object.entries<Own>({
+...provisionDeeds,
     'membership-request': ({ to }) => t(`向${to}申请入会`, `ask ${to} for admission as a member`),
     'deposit-notice'({ to, take }) {
       const sum = sumOf(take('amount'));

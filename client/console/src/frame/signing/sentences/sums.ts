@@ -18,7 +18,7 @@ type CountedByName = Words<
   | 'resolve_objection appeal_objection amend_asset grant_right revoke_right record_use license_asset'
   | 'aggregate_assets process_asset declare_stage_not_needed create_listing negotiate complain resolve_complaint'
   | 'record_collection record_application issue_voucher order_ownership propose_agreement sign_agreement'
-  | 'change_agreement share_revenue make_counter_entry transfer_shares set_channel end_statement appeal_stop'
+  | 'change_agreement share_revenue make_counter_entry transfer_shares end_statement appeal_stop'
   | 'decide_stop revise_dataset separate_asset add_delivery_key publish_service offer_hosting end_hosting'
   | 'add_team_key change_team_key confirm_copy release_key prove_bad_chunk withdraw_complaint refer_complaint'
   | 'settle_deposit change_series report_delivery make_private_offer open_meter claim_meter close_meter open_custody'
@@ -43,6 +43,11 @@ const PHRASES: { [Name in Exclude<keyof Operations, CountedByName>]: Phrase<Oper
   refund_order: (n) => t(`办理 ${n} 笔退款`, `make ${n} refunds`),
   host_asset: (n) =>
     t(`委托代存 ${n} 项资产，代存方可读取其文件`, `let a host read and deliver the files of ${n} assets`),
+set_channel(n, { channel, bodies }) {
+if (channel === 'CHANNEL_OPEN') return t(`将 ${n} 项数据向所有人开放`, `open ${n} datasets to everybody`);
+if (channel !== 'CHANNEL_SHARE') return false;
+return bodies.length ? t(`允许 ${n} 项数据在部门间共享`, `allow ${n} datasets to be shared between offices`) : t(`允许 ${n} 项数据依申请提供`, `allow ${n} datasets to be provided on application`);
+},
   sign_draft: (n) => t(`同意 ${n} 份草案`, `agree to ${n} drafts`),
   book_line(n, { meaning, amendment }) {
     const kind = lineKindName(meaning?.kind);
@@ -74,7 +79,8 @@ const PHRASES: { [Name in Exclude<keyof Operations, CountedByName>]: Phrase<Oper
     change === 'REFUSE' && t(`对 ${n} 项资产不予登记`, `refuse to register ${n} assets`),
   cast_vote: (n, { approve }) =>
     approve ? t(`赞成 ${n} 项提案`, `vote for ${n} proposals`) : t(`反对 ${n} 项提案`, `vote against ${n} proposals`),
-  make_statement(n, { form: key, negative }) {
+  make_statement(n, { form: key, negative, values }) {
+if (key === 'provision' && values.some(({ name, value }) => name === 'way' && value === 'open')) return t(`将 ${n} 项数据无条件开放`, `provide ${n} datasets to everybody`);
     const form = rowTitle('form', key);
     return t(
       `出具 ${n} 份${negative ? '结论为不通过的' : ''}“${form}”`,

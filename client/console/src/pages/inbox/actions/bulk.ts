@@ -4,10 +4,14 @@ import { count, t } from '../../../frame';
 import { action, daysField, evidenceField, inDays, primary, reasonField } from '../../../shared/forms/form';
 import type { Action, Answers, Field } from '../../../shared/forms/form';
 import { editionChange } from '../../../shared/governance/editions';
+import { approvalOf, refusalOf } from '../../../shared/provision/applications';
+import { channelOperation, provisionRefusal } from '../../../shared/provision/moves';
 import { flagOf, type Task } from '../tasks';
 import { editionOf } from './customers';
+import { loadProvisionCase, type ProvisionCase } from './provision';
 
-type Decide = (task: Task, answers: Answers) => wire.Operation;
+type Case = Task & ProvisionCase;
+type Decide = (task: Case, answers: Answers) => wire.Operation | wire.Operation[];
 
 const reviewing =
   (passed: boolean): Decide =>
@@ -37,11 +41,15 @@ const APPROVALS: Record<string, Decide> = {
   review: reviewing(true),
   'review-edition': (task) => editionChange(task.asset ?? '', editionOf(task), 'APPROVE_EDITION'),
   approve: ({ subject }) => ({ change_listing: { listing: subject, change: 'APPROVE' } }),
+provision: ({ way }) => channelOperation(way),
+'data-application': ({ application }) => approvalOf(application),
   settle: ({ subject }) => ({ settle_order: { order: subject } }),
 };
 const REFUSALS: Record<string, Decide> = {
   review: reviewing(false),
   'review-edition': (task, { reason }) => editionChange(task.asset ?? '', editionOf(task), 'STOP_EDITION', reason),
+provision: ({ way }, { reason }) => provisionRefusal(way, reason),
+'data-application': ({ subject }, { reason }) => refusalOf(subject, reason),
   grade: refusing,
   certify: refusing,
   approve: ({ subject }, { reason }) => ({ change_listing: { listing: subject, change: 'DELIST', reason } }),
@@ -50,11 +58,18 @@ const REFUSALS: Record<string, Decide> = {
 export const isForBulk = ({ kind }: Task) => kind in APPROVALS;
 
 /** A registration has two tasks, and is refused once. */
-function operationsOf(table: Record<string, Decide>, tasks: Task[], answers: Answers): wire.Operation[] {
+function operationsOf(table: Record<string, Decide>, tasks: Case[], answers: Answers): wire.Operation[] {
   const all = Object.entries(table).flatMap(([kind, decide]) =>
-    tasks.filter((task) => task.kind === kind).map((task) => decide(task, answers)),
+    tasks.filter((task) => task.kind === kind).flatMap((task) => decide(task, answers)),
   );
   return [...new Map(all.map((operation) => [JSON.stringify(operation), operation])).values()];
+}
+
+/** One after another, so that a full page stays within the node's rate. */
+async function loadCases(tasks: Task[]): Promise<Case[]> {
+const cases: Case[] = [];
+for (const task of tasks) cases.push({ ...task, ...(await loadProvisionCase(task.kind, task.subject, task.asset)) });
+return cases;
 }
 
 const reportField = () =>
@@ -68,7 +83,8 @@ const reportField = () =>
 export function bulkActions(tasks: Task[]): Action[] {
   const has = (...kinds: string[]) => tasks.some(({ kind }) => kinds.includes(kind));
   const number = count(tasks.length);
-  const approval = primary(t('批量通过', 'Approve the selected'), () => {
+  const approval = primary(t('批量通过', 'Approve the selected'), async () => {
+const cases = await loadCases(tasks);
     const fields: Field[] = [
       ...(has('review') ? [daysField('days', t('审查有效期', 'Reviews are valid for'), 365)] : []),
       ...(has('grade', 'review') ? [reportField()] : []),
@@ -79,16 +95,18 @@ export function bulkActions(tasks: Task[]): Action[] {
         `You approve ${number} tasks as they were declared, with one document as evidence for all.`,
       ),
       fields: fields.length ? fields : undefined,
-      operations: (answers) => operationsOf(APPROVALS, tasks, answers),
+      operations: (answers) => operationsOf(APPROVALS, cases, answers),
     };
   });
-  const refusal = action(t('批量驳回', 'Refuse the selected'), () => ({
+  const refusal = action(t('批量驳回', 'Refuse the selected'), async () => {
+const cases = await loadCases(tasks);
+return {
     note: t(
       `以同一理由驳回所选 ${number} 项：登记申请不予登记，审查不通过，版次予以叫停，挂牌予以摘牌。`,
       `You refuse ${number} tasks for one reason. A registration ends, a review fails, an edition is stopped, and a listing is taken down.`,
     ),
     fields: [reasonField(), ...(has('grade', 'certify', 'review') ? [reportField()] : [])],
-    operations: (answers) => operationsOf(REFUSALS, tasks, answers),
-  }));
+    operations: (answers) => operationsOf(REFUSALS, cases, answers),
+  };});
   return tasks.every(({ kind }) => kind in REFUSALS) ? [approval, refusal] : [approval];
 }

@@ -13,8 +13,8 @@ import UploadProgress from '../../../shared/selling/UploadProgress.vue';
 
 const RECHECK_MS = 5000;
 
-const { code, content } = defineProps<{ code: string; content: string }>();
-const delivery = useLoad(() => loadDelivery(code, content));
+const { code, content, isProvided } = defineProps<{ code: string; content: string; isProvided?: boolean }>();
+const delivery = useLoad(() => loadDelivery(code, content, isProvided));
 const found = computed(() => delivery.data);
 const held = computed(() => found.value?.shelf?.files.find((one) => one.asset === code && one.content === content));
 const begun = computed(() => (held.value?.kind === 'unfinished' ? held.value : undefined));
@@ -46,7 +46,7 @@ function begunText(): string {
     <UploadProgress :asset="code" />
     <LoadState v-if="!isUnderWay(uploads.get(code))" :of="delivery">
       <template v-if="found">
-        <ReachState :reach="found.reach" />
+        <ReachState :reach="found.reach" :is-provided="isProvided" />
         <NodeNotice v-if="!canDeliver" />
         <template v-else-if="found.keeper">
           <template v-if="found.reach.state === 'no-file'">

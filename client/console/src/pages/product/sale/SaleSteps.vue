@@ -6,6 +6,7 @@ import {
   duration,
   explain,
   FormLinks,
+hasRules6,
   link,
   may,
   money,
@@ -16,6 +17,7 @@ import {
   StoryLine,
   t,
   text,
+visible,
 } from '../../../frame';
 import { withoutJargon } from '../../../frame/prose';
 import CopyNotice from '../../../shared/assets/CopyNotice.vue';
@@ -23,15 +25,20 @@ import OfficerNotice from '../../../shared/assets/OfficerNotice.vue';
 import StopList from '../../../shared/assets/StopList.vue';
 import ActionButtons from '../../../shared/forms/ActionButtons.vue';
 import { action } from '../../../shared/forms/form';
+import ProvisionFacts from '../../../shared/provision/ProvisionFacts.vue';
+import { myId } from '../../../shared/records/records';
+import { editDescription } from '../../../shared/registration/revision';
 import {
   endedListingText,
   isMyTurn,
   isPartOfListing,
+isPartOfProvision,
   isPlain,
   saleState,
   stepTitle,
   type Step,
 } from '../../../shared/selling/way';
+import { provisionForm, withdrawDataset } from '../provision/actions';
 import { cancellingMoves, listingMoves, urgingMoves } from './moves';
 import { listActions, stepActions, type Progress } from './steps';
 
@@ -42,7 +49,15 @@ const way = computed(() => progress.way);
 const plan = computed(() => progress.plan);
 const state = computed(() => saleState(way.value));
 const undeliverable = computed(() => way.value.steps.find((one) => one.step === 'serve' && one.state === 'blocked'));
-const moves = computed(() => [...listingMoves(progress), ...urgingMoves(progress)]);
+const provisionMoves = computed(() => {
+const { code, provision, owners, listing } = way.value;
+if (!hasRules6() || !owners.includes(myId())) return [];
+const open = () => provisionForm(progress.entry, provision);
+if (provision) return [action(t('修改条件', 'Change the terms'), open), editDescription(code), withdrawDataset(provision.statement)];
+return listing || plan.value ? [] : [action(t('开放或共享', 'Provide it without a price'), open)];
+});
+const moves = computed(() => [...listingMoves(progress), ...urgingMoves(progress), ...provisionMoves.value]);
+const refusalReason = ({ refusal }: Step) => refusal?.code === 'PROVISION_REFUSED' && visible(refusal.facts?.find(({ name }) => name === 'reason')?.value ?? '');
 /** The long form, with a split and an end of the seller's own choice. */
 const ownListing = computed(() => {
   if (way.value.on_sale)
@@ -63,6 +78,7 @@ function sentenceOf(step: Step): string {
       '审核已通过。签署后由交易中心核准，即可开始销售。',
       'The review is over. Sign, and the sale begins once the exchange approves.',
     );
+if (isPartOfProvision(way.value, step) && isMyTurn(step)) return t('请签署确认按原样提供该文件，经主管部门批准后即可获取。', 'Sign that the file is provided as it is. It can be obtained once the authority approves.');
   const from = dateTime(step.not_before_ms);
   const wait = step.state === 'waiting' ? t(`自 ${from} 起可以办理。`, ` This can happen from ${from}.`) : '';
   return withoutJargon(text(step.sentence)) + wait;
@@ -80,14 +96,16 @@ const beats = computed(() =>
 
 <template>
   <section class="card stack" data-test="sale" :data-state="state.name">
-    <h2>{{ t('销售状态', 'State of the sale') }}</h2>
+    <h2>{{ way.provision ? t('提供状态', 'State of the provision') : t('销售状态', 'State of the sale') }}</h2>
     <NoticeBar :kind="state.tone" :title="state.title">
       <a v-if="state.name === 'on-sale'" :href="link('product', way.listing)">{{
         t('查看商品页、调整价格或更新文件', 'See the offer, change its price or update its file')
       }}</a>
+<a v-if="state.name === 'provided'" :href="link('product', way.code, { tab: 'dataset' })">{{ t('查看数据页面', 'See the dataset’s page') }}</a>
       <div v-for="(step, index) in state.steps" :key="index">
         <p>
           {{ sentenceOf(step) }}
+<q v-if="refusalReason(step)" translate="no">{{ refusalReason(step) }}</q>
           <PartyName v-if="state.name === 'review' && step.by.length === 1" :id="step.by[0]" />
         </p>
         <FormLinks v-if="step.step === 'statement'" :would-pass="step.refusal?.would_pass ?? []" />
@@ -111,7 +129,8 @@ const beats = computed(() =>
         t('查看上一次挂牌为何结束', 'See why the last listing ended')
       }}</a>
     </p>
-    <template v-if="plan">
+<dl v-if="way.provision" class="facts"><ProvisionFacts :of="way.provision" /></dl>
+    <template v-else-if="plan">
       <dl class="facts" data-test="terms">
         <dt>{{ t('价格', 'Price') }}</dt>
         <dd>{{ money(plan.price) }}</dd>

@@ -6,6 +6,7 @@ import AssetInspection from '../../../shared/inspection/AssetInspection.vue';
 import { myId } from '../../../shared/records/records';
 import FileRequests from '../../../shared/reviews/FileRequests.vue';
 import { mayHaveSample } from '../../../shared/samples/consent';
+import ProviderDesk from '../provision/ProviderDesk.vue';
 import SaleSteps from './SaleSteps.vue';
 import { hasServices } from '../../../shared/selling/delivery';
 import DeliveryCard from './DeliveryCard.vue';
@@ -29,7 +30,7 @@ if (handover) void attempt(() => handOver(code, handover));
 // Only this tab reads at every block, and the other tabs must not contradict it.
 watch(
   way,
-  (now, before) => before && (now?.listing !== before.listing || now?.on_sale !== before.on_sale) && revision.value++,
+  (now, before) => before && (now?.listing !== before.listing || now?.on_sale !== before.on_sale || now?.obtainable !== before.obtainable) && revision.value++,
 );
 </script>
 
@@ -38,13 +39,14 @@ watch(
     <div v-if="progress.data && way" class="split">
       <div class="stack">
         <FileRequests :asset="code" /><SaleSteps :progress="progress.data" />
+<ProviderDesk v-if="way.provision && way.owners.includes(myId())" :entry="progress.data.entry" :takes-applications="way.provision.way !== 'open'" />
         <AssetInspection v-if="isSeller || way.owners.includes(myId())" :code="code" :asset="way.asset" />
       </div>
       <div v-if="hasServices && content" class="stack">
         <NoticeBar v-if="failure" kind="bad">{{ failure }}</NoticeBar>
-        <DeliveryCard v-if="isSeller" :code="code" :content="content" />
+        <DeliveryCard v-if="isSeller" :code="code" :content="content" :is-provided="Boolean(way.provision)" />
         <SampleCard
-          v-if="mayHaveSample(way.asset) && (isSeller || way.owners.includes(myId()))"
+          v-if="!way.provision && mayHaveSample(way.asset) && (isSeller || way.owners.includes(myId()))"
           :way="way"
           :suggested="handover?.sample"
         />

@@ -24,6 +24,7 @@ import { loadTariffs, sharesWithFee } from '../../../shared/listings/tariff';
 import TariffNotice from '../../../shared/listings/TariffNotice.vue';
 import { statedVat, vatFields } from '../../../shared/listings/vat';
 import { myId, type Asset, type Grant } from '../../../shared/records/records';
+import { contentOperation } from '../../../shared/registration/registration';
 import { loadChoices } from '../../../shared/statements/fields';
 import { audienceField, furtherAudienceField } from '../../../shared/selling/audience';
 import { loadArrangement } from '../../../shared/selling/delivery';
@@ -89,7 +90,7 @@ export const addFile = ({ code, asset }: Asset) =>
     fields: [{ name: 'content', kind: 'file', label: t('数据文件', 'Data file') }],
     signers: () => asset.owners.map((owner) => owner.organisation),
     operations: ({ content }) => [
-      { amend_asset: { asset: code, content, responsible_officer: asset.responsible_officer ? '' : myId() } },
+      contentOperation(code, asset, content),
     ],
   }));
 

@@ -7,10 +7,11 @@ import { action, just, primary, type Action } from '../../../shared/forms/form';
 import { certify, grade, review } from '../../../shared/governance/decisions';
 import { decideEditionAppeal, reviewEdition } from '../../../shared/governance/editions';
 import { approve } from '../../../shared/listings/actions';
+import { decideProvision, preparationOf } from '../../../shared/provision/moves';
 import { editionsPath } from '../../../shared/records/editions';
 import { loadGrants, myId } from '../../../shared/records/records';
 import { dropPlan, loadPlan, type Plan } from '../../../shared/selling/plan';
-import { isMyTurn, isSoleSeller, loadWay, type Step, type Way } from '../../../shared/selling/way';
+import { isMyTurn, isPartOfProvision, isSoleSeller, loadWay, type Step, type Way } from '../../../shared/selling/way';
 import { ownGrant } from './moves';
 import { addFile, list, prepare } from './operating';
 
@@ -80,7 +81,10 @@ export function stepActions(progress: Progress, step: Step): Action[] {
     return grantActions(progress);
   if (!isMyTurn(step) && !lacksOnlyStatements(progress, step)) return [];
   if (reviewed) return [review(entry.code, reviewed.kind, reviewed.sector)];
+if (isPartOfProvision(progress.way, step)) return [primary(t('签署提供', 'Sign to provide it'), () => ({ operations: () => preparationOf(progress.way) }))];
   switch (step.step) {
+case 'channel':
+return progress.way.provision ? decideProvision(progress.way) : [];
     case 'grade':
       return [grade(entry.code, entry.asset.level)];
     case 'certify':

@@ -6,10 +6,11 @@ import { loadRegistrant } from '../../../shared/registration/registration';
 import { canDeliver, hasServices } from '../../../shared/selling/delivery';
 import NodeNotice from '../../../shared/selling/NodeNotice.vue';
 import { loadOutlets } from './outlets';
+import ProvisionForm from './ProvisionForm.vue';
 import SaleForm from './SaleForm.vue';
 
 const SheetImport = defineAsyncComponent(() => import('../sheet/SheetImport.vue'));
-defineProps<{ isSheet: boolean }>();
+const { provides } = defineProps<{ isSheet: boolean; provides: boolean }>();
 const seller = useLoad(async () => {
   const [registrant, outlets] = await Promise.all([loadRegistrant(), loadOutlets()]);
   return { registrant, outlets };
@@ -20,6 +21,13 @@ const stages = () => [
     t('填表并签署', 'Fill in the form, and sign'),
     t('主管部门随即开始审核，通常需要数日。', 'The offices then review it, which usually takes days.'),
   ],
+...(provides ? provisionStages() : saleStages()),
+];
+const provisionStages = () => [
+[t('签署提供', 'Sign once more'), t('确权发证后，确认按原样提供该文件。', 'After the certificate, you confirm that the file is provided as it is.')],
+[t('开始提供', 'It is provided'), t('主管部门批准后，即可下载或申请。', 'People can download it, or apply for it, once the authority has approved.')],
+];
+const saleStages = () => [
   [
     t('签署上架', 'Sign once more'),
     t('审核通过后，任何有销售权限的同事均可办理。', 'After the review, any colleague who sells can put it on sale.'),
@@ -33,21 +41,23 @@ const stages = () => [
 
 <template>
   <LoadState :of="seller">
-    <SheetImport v-if="seller.data && isSheet" :registrant="seller.data.registrant" />
+    <SheetImport v-if="seller.data && isSheet" :registrant="seller.data.registrant" :provides="provides" />
     <div v-else-if="seller.data" class="split">
       <div class="stack">
         <NodeNotice v-if="hasServices && !canDeliver" />
-        <SaleForm v-bind="seller.data" />
+        <ProvisionForm v-if="provides" v-bind="seller.data" />
+<SaleForm v-else v-bind="seller.data" />
       </div>
       <section class="card">
-        <h2>{{ t('出售流程', 'How selling works') }}</h2>
+        <h2>{{ provides ? t('提供流程', 'How providing works') : t('出售流程', 'How selling works') }}</h2>
         <ol>
           <li v-for="[title, detail] in stages()" :key="title">
             <strong>{{ title }}</strong>
             <p class="muted">{{ detail }}</p>
           </li>
         </ol>
-        <a :href="link('products', 'import')">{{ t('用表格批量登记', 'Register many from a spreadsheet') }}</a>
+        <a v-if="provides" :href="link('products', 'provide-table')">{{ t('用表格批量提供', 'Provide many from a spreadsheet') }}</a>
+<a v-else :href="link('products', 'import')">{{ t('用表格批量登记', 'Register many from a spreadsheet') }}</a>
       </section>
     </div>
   </LoadState>

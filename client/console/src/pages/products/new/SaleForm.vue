@@ -1,6 +1,5 @@
 <!-- The one form that sells a file. One signature registers it and arranges its delivery; the terms wait for the offices. -->
 <script setup lang="ts">
-import type { api } from '@sanquan/client';
 import { shallowReactive, shallowRef } from 'vue';
 import {
   dateInName,
@@ -12,14 +11,12 @@ import {
   money,
   NoticeBar,
   parseMoney,
-  post,
   t,
   useLoad,
 } from '../../../frame';
 import ActionForm from '../../../shared/forms/ActionForm.vue';
 import { daysMs, type Answers, type Form } from '../../../shared/forms/form';
 import { keptFiles } from '../../../shared/forms/typed';
-import { myId } from '../../../shared/records/records';
 import { makeSuggester, readHead } from '../../../shared/registration/description';
 import {
   makeChosenFile,
@@ -36,6 +33,7 @@ import { leaveHandover } from '../../../shared/selling/handover';
 import { checkRoom, quotaText } from '../../../shared/selling/host';
 import { keepPlan } from '../../../shared/selling/plan';
 import { planOf } from '../../../shared/selling/terms';
+import { requireNewIdentifier } from './identifier';
 import { loadChosenShelf, loadDeliveryOperations, type Outlets } from './outlets';
 import RegisteredNotice from './RegisteredNotice.vue';
 import { isForSale, isJoint, saleFields } from './sale-fields';
@@ -83,22 +81,6 @@ async function takeFile(chosen: File, answers: Answers) {
   if (file.value === chosen) head.value = rows;
 }
 
-/** Whoever brings next month's file needs a way on, and the ledger would only refuse. */
-async function requireNewIdentifier(answers: Answers) {
-  const trial = { sender: myId(), operations: [registration(registrant, answers)] };
-  // The signing dialogue explains every other failure.
-  const tried = await post<api.DryRun>('/v1/transactions:dry-run', trial).catch(() => undefined);
-  const refusal = tried?.receipt.results.find(({ code }) => code === 'DUPLICATE_DATASET');
-  registered.value = refusal?.facts?.find(({ name }) => name === 'asset')?.value;
-  if (registered.value)
-    throw new Error(
-      t(
-        '该内部编号已登记。请更新下方的数据；如果是另一份数据，请换一个编号。',
-        'This number is already registered. Update the data below, or give other data another number of your own.',
-      ),
-    );
-}
-
 const form = (): Form => ({
   fields: saleFields(registrant, outlets, inspected, { checkSample, checkHost }),
   async prepare(answers) {
@@ -106,7 +88,7 @@ const form = (): Form => ({
     while (sample.loading) await sample.reload();
     const mistake = answers.sample && checkSample(answers.sample, answers);
     if (mistake) throw new Error(mistake);
-    await requireNewIdentifier(answers);
+    await requireNewIdentifier(registration(registrant, answers), registered);
     delivery = isForSale(answers) ? await loadDeliveryOperations(outlets, answers) : undefined;
   },
   preview({ price, term, ...answers }) {

@@ -26,8 +26,10 @@ export async function loadOutlets(): Promise<Outlets> {
   return { hasService, isLocal: isOwnConsole.value && !arrangement.host, hosts };
 }
 
-/** Public and personal data must be processed first, so the registered file is not the one that is sold. */
-const mayBeHosted = ({ source_class }: Answers) => !['PUBLIC_DATA', 'PERSONAL_DATA'].includes(source_class);
+/** Only the form for data without a price asks for a way. */
+const isProvided = (answers: Answers) => 'way' in answers;
+/** Personal data is processed first, and so is public data that is sold, so another file is delivered. */
+const mayBeHosted = (answers: Answers) => answers.source_class !== 'PERSONAL_DATA' && (answers.source_class !== 'PUBLIC_DATA' || isProvided(answers));
 
 export const hostIn = (answers: Answers = {}) =>
   answers.host && answers.host !== NO_HOST && mayBeHosted(answers) ? answers.host : undefined;
@@ -43,7 +45,7 @@ export async function loadDeliveryOperations(
   answers: Answers,
 ): Promise<((asset: string) => wire.Operation[]) | undefined> {
   const host = hostIn(answers);
-  if (host) return (asset) => hostOperations(asset, host);
+  if (host) return (asset) => hostOperations(asset, host, { consents: isProvided(answers) });
   if (!isLocal || answers.source_class === 'PERSONAL_DATA') return undefined;
   if (hasService) return (await startService().catch(() => false)) ? () => [] : undefined;
   // The product's page offers this again, and explains a failure.

@@ -49,7 +49,7 @@ const sampleField = (check: Field['check']): Field => ({
   check,
 });
 
-function fileHint({ isLocal, hosts }: Outlets): string | undefined {
+export function fileHint({ isLocal, hosts }: Outlets): string | undefined {
   if (hosts.length)
     return t(
       '贵方签署同意代存后才会上传文件；账本只记录其指纹。',
@@ -57,8 +57,8 @@ function fileHint({ isLocal, hosts }: Outlets): string | undefined {
     );
   if (!isLocal) return undefined;
   return t(
-    '文件保存在本机，由本机交付给买方；账本只记录其指纹。',
-    'The file stays on this computer, which delivers it to buyers. The ledger records only its fingerprint.',
+    '文件保存在本机，由本机交付；账本只记录其指纹。',
+    'The file stays on this computer, which delivers it. The ledger records only its fingerprint.',
   );
 }
 
@@ -93,6 +93,10 @@ export function saleFields(
       asked: (answers: Answers) => isForSale(answers) && (field.asked?.(answers) ?? true),
     })),
   ];
+return withFolding(fields);
+}
+
+export function withFolding(fields: Field[]): Field[] {
   return fields
     .map((field) => ({
       ...field,

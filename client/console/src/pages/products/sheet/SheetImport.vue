@@ -7,9 +7,10 @@ import { credentials } from '../../../frame/session';
 import type { Registrant } from '../../../shared/registration/registration';
 import { fieldLabel, FIELDS, tableOf } from '../../../shared/sheets/columns';
 import { ENCODINGS, readSheets, type Sheet } from '../../../shared/sheets/file';
+import { PROVISION_HEADINGS } from './provided-rows';
 import SheetPlan from './SheetPlan.vue';
 
-defineProps<{ registrant: Registrant }>();
+const { provides } = defineProps<{ registrant: Registrant; provides: boolean }>();
 const organisations = useLoad(() => getAll('/v1/organisations', (page: api.OrganisationPage) => page.organisations));
 const opened = shallowRef<{ file: File; sheets: Sheet[]; encoding?: string }>();
 const chosen = ref(0);
@@ -22,7 +23,8 @@ const open = (file: File, encoding?: string) =>
     if (chosen.value >= read.sheets.length) chosen.value = 0;
     opened.value = { file, ...read };
   });
-const saveTemplate = () => download('datasets.csv', `\ufeff${FIELDS.map(fieldLabel).join(',')}\r\n`, 'text/csv');
+const headings = () => [...FIELDS.map(fieldLabel), ...(provides ? Object.values(PROVISION_HEADINGS).map(([zh, en]) => t(zh, en)) : [])];
+const saveTemplate = () => download('datasets.csv', `\ufeff${headings().join(',')}\r\n`, 'text/csv');
 </script>
 
 <template>
@@ -72,7 +74,7 @@ const saveTemplate = () => download('datasets.csv', `\ufeff${FIELDS.map(fieldLab
       <!-- A corrected file with the same headings keeps the reader's choices. -->
       <SheetPlan
         :key="table.headings.join()"
-        :table="table"
+        :table="table" :provides="provides"
         :registrant="registrant"
         :organisations="organisations.data ?? []"
       />

@@ -10,9 +10,12 @@ import type { Registrant } from '../../../shared/registration/registration';
 import { fieldLabel, FIELDS, folded, guessColumns, type Table } from '../../../shared/sheets/columns';
 import { oneOf } from '../../../shared/sheets/values';
 import { publisherOf, type Plan } from './entries';
+import { provisionColumns } from './provided-rows';
+import SheetProvision from './SheetProvision.vue';
 import SheetResults from './SheetResults.vue';
 
-const { table, registrant, organisations } = defineProps<{
+const { table, registrant, organisations, provides } = defineProps<{
+provides: boolean;
   table: Table;
   registrant: Registrant;
   organisations: { id: string; organisation: { name: Text } }[];
@@ -21,7 +24,7 @@ const sectors = registrant.sectors.map(({ key, record }) => ({ code: key.split('
 const ownName = registrant.name.zh || registrant.name.en || myId();
 const plan = reactive<Plan>({
   columns: guessColumns(table.headings, table.rows),
-  defaults: { publisher: ownName, sector: '', access: '', level: 'GENERAL', source_class: '' },
+  defaults: { publisher: ownName, sector: '', access: '', level: 'GENERAL', source_class: provides && registrant.kind === 'GOVERNMENT_BODY' ? 'PUBLIC_DATA' : '' },
   owners: new Map([[ownName, myId()]]),
   catalogue: myId().toLowerCase(),
   region: registrant.region,
@@ -35,8 +38,9 @@ keepTyped(
 );
 const busy = ref(false);
 const fields = FIELDS.filter((field) => plan.hasDetails || !['description', 'download', 'theme'].includes(field));
+const laterColumns = provides ? Object.values(provisionColumns(table)) : [];
 const unused = computed(() =>
-  table.headings.filter((heading, index) => heading && !fields.some((field) => plan.columns[field] === index)),
+  table.headings.filter((heading, index) => heading && !laterColumns.includes(index) && !fields.some((field) => plan.columns[field] === index)),
 );
 const choices = computed(() => ({
   sector: sectors.map((sector) => ({ value: sector.code, label: text(sector) })),
@@ -55,6 +59,7 @@ for (const [id, { zh, en }] of names.value) {
   for (const name of new Set([zh, en].map(folded).filter(Boolean)))
     suggestions.set(name, suggestions.has(name) ? '' : id);
 }
+const findOffice = (name: string) => suggestions.get(folded(name)) ?? organisations.find(({ id }) => [folded(name), `x${folded(name)}`].includes(folded(id)))?.id;
 watchEffect(() =>
   publishers.value.forEach(
     (name) => plan.owners.has(name) || plan.owners.set(name, suggestions.get(folded(name)) ?? ''),
@@ -133,7 +138,7 @@ watchEffect(() =>
         </button>
       </p>
     </fieldset>
-    <SheetResults :table="table" :plan="plan" @busy="busy = $event" />
+    <SheetResults v-slot="{ registered }" :table="table" :plan="plan" :provides="provides" @busy="busy = $event"><SheetProvision v-if="provides && registered.length && !busy" :table="table" :entries="registered" :find-office="findOffice" /></SheetResults>
   </div>
 </template>
 

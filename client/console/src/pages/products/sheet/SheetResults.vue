@@ -30,7 +30,7 @@ const STATES = {
   unchecked: { zh: '尚未检查', en: 'Not checked', tone: '' },
 };
 
-const { table, plan } = defineProps<{ table: Table; plan: Plan }>();
+const { table, plan } = defineProps<{ table: Table; plan: Plan; provides: boolean }>();
 const emit = defineEmits<{ busy: [boolean] }>();
 const { busy, failure, attempt } = useAttempt();
 const entries = shallowRef<Entry[]>([]);
@@ -111,7 +111,7 @@ async function saveReport() {
     <NoticeBar v-for="[code, size] in refusals" :key="code" kind="bad"
       >{{ t(`${count(size)} 行被拒绝：`, `${count(size)} refused: `) }}{{ explain(code) }}</NoticeBar
     >
-    <NoticeBar v-if="within('known').length" kind="warn">
+    <NoticeBar v-if="within('known').length && !provides" kind="warn">
       {{
         t(
           '编号已登记的行不会改动账本。如需更新，请使用 sanquan import catalogue --update；如果是另一批数据，请更换目录名。',
@@ -168,6 +168,7 @@ async function saveReport() {
       </button>
     </template>
   </section>
+<slot :registered="entries.filter(({ asset }) => asset)" />
 </template>
 
 <style scoped>

@@ -1,0 +1,78 @@
+<!-- The form that provides a file without a price. One confirmation registers it, states its terms and names its host. -->
+<script setup lang="ts">
+import { shallowRef } from 'vue';
+import { go, t, useLoad } from '../../../frame';
+import ActionForm from '../../../shared/forms/ActionForm.vue';
+import type { Answers, Field, Form } from '../../../shared/forms/form';
+import { provisionFields, provisionOperation, termsIn } from '../../../shared/provision/provision';
+import { makeSuggester } from '../../../shared/registration/description';
+import { makeChosenFile, prepareRegistration, registration, registrationFields, type Registrant } from '../../../shared/registration/registration';
+import { leaveHandover } from '../../../shared/selling/handover';
+import { checkRoom, quotaText } from '../../../shared/selling/host';
+import { requireNewIdentifier } from './identifier';
+import { loadChosenShelf, loadDeliveryOperations, outletFields, type Outlets } from './outlets';
+import RegisteredNotice from './RegisteredNotice.vue';
+import { fileHint, withFolding } from './sale-fields';
+
+const { registrant, outlets } = defineProps<{ registrant: Registrant; outlets: Outlets }>();
+const inspected = makeChosenFile();
+const suggest = makeSuggester(inspected);
+const file = shallowRef<File>();
+const live = shallowRef<Answers>();
+const registered = shallowRef<string>();
+const shelf = useLoad(() => loadChosenShelf(live.value));
+let delivery: Awaited<ReturnType<typeof loadDeliveryOperations>>;
+
+const register = (answers: Answers) => registration(registrant, { ...answers, access: answers.way === 'open' ? 'PUBLIC' : 'RESTRICTED_PUBLIC' });
+
+function fields(): Field[] {
+  const changes: Record<string, Partial<Field>> = {
+    content: { hint: fileHint(outlets) },
+    source_class: {
+      initial: registrant.kind === 'GOVERNMENT_BODY' ? 'PUBLIC_DATA' : undefined,
+      hint: t('个人数据须脱敏后才能提供。', 'Personal data must be desensitised before it is provided.'),
+    },
+    way: { heading: t('开放与共享', 'Who gets it') },
+  };
+  const all = [
+    ...registrationFields(registrant, inspected).filter(({ name }) => name !== 'openness'),
+    ...provisionFields(),
+    ...outletFields(outlets, (_, answers = {}) => checkRoom(shelf.data, answers.content, file.value?.size)),
+  ];
+  return withFolding(all.map((field) => ({ ...field, ...changes[field.name] })));
+}
+
+const form = (): Form => ({
+  fields: fields(),
+  async prepare(answers) {
+    await prepareRegistration(inspected, answers);
+    await requireNewIdentifier(register(answers), registered);
+    delivery = await loadDeliveryOperations(outlets, answers);
+  },
+  operations: (answers) => [register(answers)],
+  sequel: (code, answers) => [
+    provisionOperation(code, termsIn(answers, file.value?.name ?? '')),
+    ...(delivery?.(code) ?? []),
+    ...inspected.operations(code, answers),
+  ],
+});
+
+function takeFile(chosen: File, answers: Answers) {
+  [file.value, live.value] = [chosen, answers];
+  void suggest(chosen, answers);
+}
+
+function finish({ subject }: { subject: string }, { content }: Answers) {
+  if (delivery && file.value) leaveHandover(subject, { file: file.value, content });
+  go('product', subject);
+}
+</script>
+
+<template>
+  <section class="card">
+    <ActionForm :form="form()" @file="takeFile" @sent="finish">
+      <template #host><p v-if="shelf.data" class="desk-hint">{{ quotaText(shelf.data) }}</p></template>
+    </ActionForm>
+  </section>
+  <RegisteredNotice v-if="registered" :key="registered" :code="registered" />
+</template>

@@ -1,0 +1,114 @@
+// Gives the registered rows of a spreadsheet their files, and works out what is left to sign for each.
+import type { api, wire } from '@sanquan/client';
+import { errorText, get, t } from '../../../frame';
+import { openHasher } from '../../../frame/fingerprint';
+import { findingsOf, findingText, inspect } from '../../../shared/inspection/result';
+import { inspectionOperation } from '../../../shared/inspection/signed';
+import { checkLength, linesOf, provisionOperation, type ProvisionTerms } from '../../../shared/provision/provision';
+import { myId } from '../../../shared/records/records';
+import { contentOperation } from '../../../shared/registration/registration';
+import { hostOperations } from '../../../shared/selling/hosting';
+import { wrongFileText, type Parcel } from '../../../shared/selling/upload';
+import { isPlaceholder } from '../../../shared/sheets/cells';
+import { folded, type Table } from '../../../shared/sheets/columns';
+import type { Entry } from './entries';
+
+/** The label in Chinese and in English, and then other headings. */
+export const PROVISION_HEADINGS = {
+  file: ['文件', 'File', '文件名', '文件名称', '数据文件', 'file name'],
+  conditions: ['开放条件', 'Conditions'],
+  offices: ['共享对象', 'Share with'],
+  terms: ['使用条款', 'Terms of use', '许可协议', 'licence', 'license'],
+};
+type Column = keyof typeof PROVISION_HEADINGS;
+
+export interface Supplies {
+  table: Table;
+  columns: Record<Column, number>;
+  files: File[];
+  findOffice(name: string): string | undefined;
+  host?: string;
+  hosted: string[];
+}
+
+export interface ProvidedRow {
+  entry: Entry;
+  way?: string;
+  parcel?: Parcel;
+  operations: wire.Operation[];
+  mistake?: string;
+  isStored?: boolean;
+}
+
+export function provisionColumns({ headings }: Table): Supplies['columns'] {
+  const find = (names: string[]) => names.map((name) => headings.map(folded).indexOf(folded(name))).find((at) => at >= 0) ?? -1;
+  return Object.fromEntries(Object.entries(PROVISION_HEADINGS).map(([column, names]) => [column, find(names)])) as Supplies['columns'];
+}
+
+function refuse(zh: string, en: string): never {
+  throw new Error(t(zh, en));
+}
+
+/** A browser tells a file's name, but not its folder. */
+const baseName = (path = '') => (path.split(/[/\\]/).pop() ?? '').normalize('NFC');
+
+/** SECURITY: a file under another row's name could be opened by mistake, so a name must be unambiguous. */
+function findFile(name: string, { table, columns, files }: Supplies): File {
+  if (!name) refuse('该行未填写文件名。', 'The row names no file.');
+  if (table.rows.filter(({ cells }) => baseName(cells[columns.file]) === name).length > 1)
+    refuse(`多行使用了文件名“${name}”，请改为不同的名称。`, `Several rows name a file “${name}”. Give each its own name.`);
+  const file = files.find((one) => baseName(one.name) === name) ?? refuse(`所选文件中没有“${name}”。`, `“${name}” is not among the chosen files.`);
+  return file.size ? file : refuse('文件为空。', 'This file is empty.');
+}
+
+function termsOf({ number, operation }: Entry, { table, columns, findOffice }: Supplies): ProvisionTerms {
+  const cells = table.rows.find((row) => row.number === number)?.cells ?? [];
+  const cell = (column: Column) => (isPlaceholder(cells[columns[column]]) ? '' : (cells[columns[column]] ?? ''));
+  const [stated, conditions] = [{ file: baseName(cell('file')), terms: cell('terms') }, linesOf(cell('conditions'))];
+  const tooLong = [stated.terms, ...conditions].map(checkLength).find(Boolean);
+  if (tooLong) throw new Error(tooLong);
+  const access = operation.register_asset?.dataset?.access;
+  if (access === 'PUBLIC') return { ...stated, way: 'open' };
+  if (access === 'RESTRICTED_PUBLIC') return { ...stated, way: 'application', conditions };
+  const offices = linesOf(cell('offices').replace(/[,;，；、]/g, '\n')).map(
+    (name) => findOffice(name) || refuse(`无法确定“${name}”是哪个机构。`, `“${name}” does not name one organisation.`),
+  );
+  if (!offices.length) refuse('该数据不予开放，且未填写共享对象。', 'It is not public, and names no office to share with.');
+  return { ...stated, way: 'shared', offices };
+}
+
+async function fingerprintOf(file: File): Promise<string> {
+  const [hasher, reader] = [await openHasher(), file.stream().getReader()];
+  for (let piece = await reader.read(); !piece.done; piece = await reader.read()) hasher.update(piece.value);
+  return hasher.finish();
+}
+
+async function inspectionOf({ asset, content, file }: Parcel): Promise<wire.Operation[]> {
+  const result = await inspect(file);
+  const findings = findingsOf(result).map(findingText).join(t('', ' '));
+  if (findings) refuse(`${findings}请删除这些内容，或在该数据的页面单独提供并说明。`, `${findings} Remove them, or provide it on its own page, where you can explain them.`);
+  return result.inspected ? [inspectionOperation(asset, content, result, {})] : [];
+}
+
+async function planOrRefuse(entry: Entry, supplies: Supplies): Promise<ProvidedRow> {
+  const { code, asset, provision } = await get<api.Asset>(`/v1/assets/${entry.asset}`);
+  if (asset.source_class === 'PERSONAL_DATA' || asset.owners.some(({ organisation }) => organisation !== myId()))
+    refuse('个人数据和有其他所有权人的数据，须在其页面单独提供。', 'Personal data, and data with other owners, is provided on its own page.');
+  const terms = termsOf(entry, supplies);
+  const file = findFile(terms.file, supplies);
+  const parcel = { asset: code, content: await fingerprintOf(file), file };
+  if (asset.content && asset.content !== parcel.content) throw new Error(wrongFileText());
+  if (provision && provision.way !== terms.way)
+    refuse('该数据已按其他方式提供，请在其页面变更。', 'It is already provided in another way. Change that on its own page.');
+  const { host, hosted } = supplies;
+  const operations = [
+    ...(asset.content ? [] : [contentOperation(code, asset, parcel.content)]),
+    ...(provision ? [] : [provisionOperation(code, terms), ...(await inspectionOf(parcel))]),
+    ...(host && !hosted.includes(code) ? hostOperations(code, host, { consents: true }) : []),
+  ];
+  return { entry, way: terms.way, parcel, operations };
+}
+
+/** What the ledger has already is left out, so the same table can be brought again. */
+export const planRow = (entry: Entry, supplies: Supplies): Promise<ProvidedRow> =>
+  planOrRefuse(entry, supplies).catch((error: unknown) => ({ entry, operations: [], mistake: errorText(error) }));
