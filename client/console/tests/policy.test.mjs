@@ -58,6 +58,7 @@ test('forms lift a refusal and answer a finding', async (context) => {
   await page.getByRole('heading', { name: '整改通知 已答复' }).waitFor();
   await stage.shot(page, 'policy-asset');
   await visit('#/policy');
-  assert.match(await page.locator('[data-test=datasets] strong').innerText(), /^1 \/ 200$/);
+  assert.match(await page.locator('[data-test=datasets] strong').innerText(), /^1\s*$/);
+  assert.equal(await page.locator('[data-test=obtainable] strong').innerText(), '0 / 200');
   await stage.shot(page, 'policy-targets');
 });

@@ -76,7 +76,7 @@ test('an auditor closes one alert and hands over another, and the authority free
 test('the month prints on two pages of A4, with its targets and its height', async () => {
   await visit(regulator, '#/report');
   await regulator.sees('The month had 2 trades worth ¥80,100.00. Alerts raised: 3; still open: 1.');
-  await regulator.main.getByRole('row', { name: /^Active datasets.*200/ }).waitFor();
+  await regulator.main.getByRole('row', { name: /^Datasets that the public can obtain.*200/ }).waitFor();
   await regulator.sees(/the ledger at height \d+/);
   await regulator.sees('per day');
   assert((await regulator.main.locator('details tbody tr').count()) >= 28);

@@ -30,9 +30,9 @@ export class Story {
       ...fields,
     });
 
-  async join(id, zh, en) {
+  async join(id, zh, en, kind = 'ENTERPRISE') {
     const keys = [(await this.cli(['key', 'new', id])).registration];
-    const organisation = { id, name: { zh, en }, kind: 'ENTERPRISE', region: '530000', keys, threshold: 1 };
+    const organisation = { id, name: { zh, en }, kind, region: '530000', keys, threshold: 1 };
     await this.act(AUTHORITY, 'register_organisation', organisation);
     await this.act(EXCHANGE, 'grant_role', { organisation: id, role: 'EXCHANGE_MEMBER' });
     await this.act(BANK, 'issue_money', { to: id, money: yuan(200_000), reference: `transfer${id.length}` });

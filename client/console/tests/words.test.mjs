@@ -61,6 +61,7 @@ const VISITS = {
     'products/files',
     'settings/notices',
     'products/import',
+    'products/provide',
     'product/{listing}',
     'product/{listing}?tab=sale',
     'product/{listing}?tab=customers',

@@ -3,6 +3,7 @@
 import { count, dateTime, language, LoadState, t, useLoad } from '../../frame';
 import { loadTargets } from '../../shared/figures/figures';
 import { rowsOf } from '../../shared/records/tables';
+import ProvidedFigures from './ProvidedFigures.vue';
 
 interface Target {
   measure: string;
@@ -42,6 +43,7 @@ const stuck = () => rowsOf<{ excluded: string }>(report.data, 'repeats').filter(
         </div>
       </div>
     </div>
+<ProvidedFigures :report="report.data" />
     <p v-if="stuck()">
       {{
         t(

@@ -5,7 +5,7 @@ import { go, LoadState, me, monthName, route, SignInPrompt, t, useLoad } from '.
 import { isSupervisor } from '../../frame/roles';
 import { loadCases } from '../../shared/alerts/cases';
 import CurrencyChoice from '../../shared/figures/CurrencyChoice.vue';
-import { getNet, loadFigures, type Turnover } from '../../shared/figures/figures';
+import { loadFigures, loadTargets, type Turnover } from '../../shared/figures/figures';
 import MonthChoice from '../../shared/figures/MonthChoice.vue';
 import { monthIn, monthOf, periodQuery } from '../../shared/figures/period';
 import { rowsOf } from '../../shared/records/tables';

@@ -9,8 +9,8 @@ import ApplicationFacts from './ApplicationFacts.vue';
 import { applicationActions } from './applications';
 
 const PAGE_APPLICATIONS = 20;
-const { side, asset, status } = defineProps<{ side?: 'applicant' | 'provider'; asset?: string; status?: string }>();
-const pages = usePages('/v1/applications', () => ({ side, asset, status }), (page: api.DataApplicationPage) => page.applications, PAGE_APPLICATIONS);
+const { side, asset } = defineProps<{ side: 'applicant' | 'provider'; asset?: string }>();
+const pages = usePages('/v1/applications', () => ({ side, asset }), (page: api.DataApplicationPage) => page.applications, PAGE_APPLICATIONS);
 </script>
 
 <template>

@@ -16,8 +16,8 @@ import type { Entry } from './entries';
 /** The label in Chinese and in English, and then other headings. */
 export const PROVISION_HEADINGS = {
   file: ['文件', 'File', '文件名', '文件名称', '数据文件', 'file name'],
-  conditions: ['开放条件', 'Conditions'],
-  offices: ['共享对象', 'Share with'],
+  conditions: ['开放条件', 'Conditions', '申请条件'],
+  offices: ['共享对象', 'Share with', 'shared with', '共享部门'],
   terms: ['使用条款', 'Terms of use', '许可协议', 'licence', 'license'],
 };
 type Column = keyof typeof PROVISION_HEADINGS;
