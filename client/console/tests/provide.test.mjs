@@ -14,7 +14,7 @@ const CORRECTED = fileOf('景点.csv', 'spot,visits\n石林,125\n');
 const [HOTELS, GUIDES] = [fileOf('hotels.csv', 'hotel,beds\nPine,40\n'), fileOf('guides.csv', 'town,guides\nDali,9\n')];
 const INVENTORY = fileOf('inventory.csv', `名称,文件,开放属性,开放条件,共享对象
 Hotels,hotels.csv,有条件开放,For research only,
-Guides,guides.csv,不予开放,,交通局
+Guides,guides.csv,无条件共享,,交通局
 Fines,fines.csv,不予开放,,
 `);
 const findings = [];

@@ -35,7 +35,7 @@ const unfinished = new Map<string, Transfer>();
 const running = new Map<string, AbortController>();
 
 /** SECURITY: the seller chooses the identifier, so it names the file only if it ends like a known data format. */
-function fileName(dataset: decoded.Dataset | undefined, asset: string): string {
+function fileName(dataset: Partial<decoded.Dataset> | undefined, asset: string): string {
   const { identifier = '', title, media_type = '' } = dataset ?? {};
   const ending = /\.(\w+)$/.exec(identifier)?.[1].toLowerCase() ?? '';
   const isData = [...mediaTypes.values()].some((spellings) => spellings.includes(ending));
@@ -44,7 +44,7 @@ function fileName(dataset: decoded.Dataset | undefined, asset: string): string {
 }
 
 /** Numbered as `sanquan fetch` numbers a folder, so that a correction sorts behind what it corrects. */
-function editionName(dataset: decoded.Dataset | undefined, { asset, number, original, name }: api.Edition): string {
+function editionName(dataset: Partial<decoded.Dataset> | undefined, { asset, number, original, name }: api.Edition): string {
   const place = String(original || number).padStart(6, '0') + (original && original !== number ? `.${number}` : '');
   return `${place}-${fileName(dataset && { ...dataset, identifier: name || dataset.identifier }, asset)}`;
 }
@@ -82,7 +82,7 @@ async function receive(
   const { source, edition } = given ? { source: given, edition: given.named } : await findSource(id);
   if (!source) return void arrivals.delete(id);
   const [{ content }, { dataset }] = [source, await loadContact(source)];
-const entry = dataset && { ...dataset, identifier: given?.name || dataset.identifier };
+const entry = given?.name ? { ...dataset, identifier: given.name } : dataset;
   const name = edition ? editionName(entry, edition) : fileName(entry, source.asset);
   const transfer = unfinished.get(id) ?? new Transfer(await openHasher(), await openSpool());
   unfinished.set(id, transfer);

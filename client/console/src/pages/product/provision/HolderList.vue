@@ -9,15 +9,17 @@ import { loadDownloads } from '../../../shared/provision/downloads';
 import { loadList } from '../../../shared/records/records';
 import { withdrawAccess } from './actions';
 
-const { code } = defineProps<{ code: string }>();
+/** The record of holders outlasts a withdrawal. */
+const { code, isProvided } = defineProps<{ code: string; isProvided?: boolean }>();
 const holders = useLoad(() => loadList(`/v1/assets/${code}/holders`, (page: api.DataHolderPage) => page.holders));
-const reported = useLoad(loadDownloads);
+const isShown = computed(() => isProvided || Boolean(holders.data?.length));
+const reported = useLoad(async () => (isShown.value ? loadDownloads() : undefined));
 const downloads = computed(() => reported.data?.get(code));
 const downloadsBy = (holder: string) => count(downloads.value?.holders?.find(({ organisation }) => organisation === holder)?.downloads ?? 0);
 </script>
 
 <template>
-  <section class="card stack" data-test="holders">
+  <section v-if="isShown" class="card stack" data-test="holders">
     <h2>{{ t('持有方与下载', 'Holders and downloads') }}</h2>
     <p v-if="reported.data">
       {{ t('交付服务或代存方报告的下载次数：', 'Downloads that your service or host reports: ') }}<strong>{{ count(downloads?.downloads ?? 0) }}</strong>

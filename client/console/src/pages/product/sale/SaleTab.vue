@@ -1,11 +1,12 @@
 <!-- An asset's way to the market, beside its delivery and its sample. It finishes what the form began. -->
 <script setup lang="ts">
 import { computed, watch } from 'vue';
-import { LoadState, NoticeBar, revision, useAttempt, useLoad } from '../../../frame';
+import { hasRules6, LoadState, NoticeBar, revision, useAttempt, useLoad } from '../../../frame';
 import AssetInspection from '../../../shared/inspection/AssetInspection.vue';
 import { myId } from '../../../shared/records/records';
 import FileRequests from '../../../shared/reviews/FileRequests.vue';
 import { mayHaveSample } from '../../../shared/samples/consent';
+import HolderList from '../provision/HolderList.vue';
 import ProviderDesk from '../provision/ProviderDesk.vue';
 import SaleSteps from './SaleSteps.vue';
 import { hasServices } from '../../../shared/selling/delivery';
@@ -40,6 +41,7 @@ watch(
       <div class="stack">
         <FileRequests :asset="code" /><SaleSteps :progress="progress.data" />
 <ProviderDesk v-if="way.provision && way.owners.includes(myId())" :entry="progress.data.entry" :takes-applications="way.provision.way !== 'open'" />
+<HolderList v-else-if="hasRules6() && way.owners.includes(myId())" :code="code" />
         <AssetInspection v-if="isSeller || way.owners.includes(myId())" :code="code" :asset="way.asset" />
       </div>
       <div v-if="hasServices && content" class="stack">

@@ -10,7 +10,7 @@ import type { Registrant } from '../../../shared/registration/registration';
 import { fieldLabel, FIELDS, folded, guessColumns, type Table } from '../../../shared/sheets/columns';
 import { oneOf } from '../../../shared/sheets/values';
 import { publisherOf, type Plan } from './entries';
-import { provisionColumns } from './provided-rows';
+import { provisionColumns, readWay, wayColumn } from './provided-rows';
 import SheetProvision from './SheetProvision.vue';
 import SheetResults from './SheetResults.vue';
 
@@ -31,7 +31,9 @@ const plan = reactive<Plan>({
   hash: contentHash(status.value),
   hasDetails: (status.value?.rules ?? 1) > 1,
   readSector: oneOf(sectors.map(({ code, zh, en }) => [code, [zh, en]])),
+readWay: provides ? readWay : undefined,
 });
+if (provides && wayColumn(table) >= 0) plan.columns.access = wayColumn(table);
 keepTyped(
   `sheet.${table.headings}`,
   reactive({ columns: toRef(plan, 'columns'), defaults: toRef(plan, 'defaults'), catalogue: toRef(plan, 'catalogue') }),

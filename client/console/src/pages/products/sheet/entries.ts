@@ -21,6 +21,8 @@ export interface Plan {
   /** Rules version 1 has no place for descriptions and distributions. */
   hasDetails: boolean;
   readSector(cell: string): string | undefined;
+  /** Words for access that come before the usual ones. */
+  readWay?(cell: string): string | undefined;
 }
 
 export interface Entry {
@@ -196,7 +198,7 @@ function datasetOf(row: RowReader, headings: string[], dates: DateReader[]): wir
     description: digestOf(row.plan.hash, canonical(headings, row.row.cells)),
     publisher,
     access: row.required('access', (cell) =>
-      readAccess(cell, ownHeading(headings[row.plan.columns.access] ?? '')),
+      row.plan.readWay?.(cell) ?? readAccess(cell, ownHeading(headings[row.plan.columns.access] ?? '')),
     ) as wire.Dataset['access'],
     license: row.line('licence'),
     media_type: row.files.map(({ media_type }) => media_type).find(Boolean) ?? 'application/octet-stream',

@@ -11,6 +11,7 @@ import { hostOperations } from '../../../shared/selling/hosting';
 import { wrongFileText, type Parcel } from '../../../shared/selling/upload';
 import { isPlaceholder } from '../../../shared/sheets/cells';
 import { folded, type Table } from '../../../shared/sheets/columns';
+import { oneOf } from '../../../shared/sheets/values';
 import type { Entry } from './entries';
 
 /** The label in Chinese and in English, and then other headings. */
@@ -21,6 +22,13 @@ export const PROVISION_HEADINGS = {
   terms: ['使用条款', 'Terms of use', '许可协议', 'licence', 'license'],
 };
 type Column = keyof typeof PROVISION_HEADINGS;
+
+/** 共享 is sharing within government, so such a row must not reach the shop. */
+export const readWay = oneOf([
+['NON_PUBLIC', ['shared', 'share', '共享', '无条件共享', '有条件共享']],
+['RESTRICTED_PUBLIC', ['application', 'on application', 'on-application', 'conditional']],
+]);
+export const wayColumn = ({ headings }: Table) => headings.findIndex((heading) => ['opening', 'way', '提供方式'].includes(folded(heading)));
 
 export interface Supplies {
   table: Table;
@@ -70,6 +78,7 @@ function termsOf({ number, operation }: Entry, { table, columns, findOffice }: S
   const access = operation.register_asset?.dataset?.access;
   if (access === 'PUBLIC') return { ...stated, way: 'open' };
   if (access === 'RESTRICTED_PUBLIC') return { ...stated, way: 'application', conditions };
+if (cells.some((one) => /^不予?共享$/.test(one))) refuse('该数据不予共享。', 'The row says that it is not shared.');
   const offices = linesOf(cell('offices').replace(/[,;，；、]/g, '\n')).map(
     (name) => findOffice(name) || refuse(`无法确定“${name}”是哪个机构。`, `“${name}” does not name one organisation.`),
   );
