@@ -12,11 +12,14 @@ const [BUREAU, NEIGHBOUR, FERRY] = ['X-TOURISM', 'X-TRANSPORT', 'X-FERRY'];
 const SPOTS = fileOf('景点.csv', 'spot,visits\n石林,120\n<b>Lake</b>,80\n');
 const CORRECTED = fileOf('景点.csv', 'spot,visits\n石林,125\n');
 const [HOTELS, GUIDES] = [fileOf('hotels.csv', 'hotel,beds\nPine,40\n'), fileOf('guides.csv', 'town,guides\nDali,9\n')];
-const INVENTORY = fileOf('inventory.csv', `名称,文件,开放属性,开放条件,共享对象
+const INVENTORY = fileOf(
+  'inventory.csv',
+  `名称,文件,开放属性,开放条件,共享对象
 Hotels,hotels.csv,有条件开放,For research only,
 Guides,guides.csv,无条件共享,,交通局
 Fines,fines.csv,不予开放,,
-`);
+`,
+);
 const findings = [];
 let stage, bureau, authority, visitor, ferry, spots, address;
 
@@ -67,7 +70,8 @@ test('the bureau provides one file by a form, and more by a table', async () => 
 
 test('the bureau and the authority each sign once for all', async () => {
   const { provisions } = await stage.play('get', ['/v1/provisions?side=provider', BUREAU]);
-  for (const office of ['secrecy-authority', 'sector-authority']) for (const { asset } of provisions) await approve(office, asset);
+  for (const office of ['secrecy-authority', 'sector-authority'])
+    for (const { asset } of provisions) await approve(office, asset);
   await bureau.visit('products/provided');
   await bureau.act('Sign for all that are ready');
   authority = await openDesk(stage, 'X-SECTOR-AUTHORITY', { address: '#/inbox?kind=provision' });

@@ -55,8 +55,8 @@ const linkLabel = computed(() => {
       <p v-else>{{ taskSentence(task, background.data) }}</p>
     </template>
     <p v-if="task.kind === 'referral'" translate="no">{{ visible(task.about ?? '') }}</p>
-<ApplicationFacts v-if="background.data?.application" :application="background.data.application" hides-status />
-<dl v-if="background.data?.way?.provision" class="facts"><ProvisionFacts :of="background.data.way.provision" /></dl>
+    <ApplicationFacts v-if="background.data?.application" :application="background.data.application" hides-status />
+    <dl v-if="background.data?.way?.provision" class="facts"><ProvisionFacts :of="background.data.way.provision" /></dl>
     <p class="desk-facts">
       <span class="badge">{{ kindName(task) }}</span>
       <span v-if="taskDetail(task)">{{ taskDetail(task) }}</span>

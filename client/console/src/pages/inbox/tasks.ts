@@ -80,7 +80,7 @@ interface Background extends ProvisionCase {
 const OFFER_TITLE = 'Listing';
 
 export async function loadBackground({ kind, subject, title, asset }: Task): Promise<Background> {
-if (isAboutProvision(kind)) return loadProvisionCase(kind, subject, asset);
+  if (isAboutProvision(kind)) return loadProvisionCase(kind, subject, asset);
   if (kind === 'negotiate')
     return { isBuyer: (await loadRecord<Negotiation>(`negotiation/${subject}`)).consumer === myId() };
   if (kind === 'settle-deposit') return { isBuyer: (await loadRecord<Order>(`order/${subject}`)).buyer === myId() };
@@ -100,8 +100,8 @@ export function taskSentence(task: Task, { ruled, endedListing }: Background = {
 }
 
 export function taskActions(task: Task, { isBuyer, ruled, way, application }: Background = {}): Action[] {
-if (way) return decideProvision(way);
-if (application) return applicationActions(application);
+  if (way) return decideProvision(way);
+  if (application) return applicationActions(application);
   if (ruled) return [carryOut(ruled)];
   const { kind, subject } = task;
   const flag = (name: string) => flagOf(task, name);
@@ -179,7 +179,7 @@ function stopLink(stop: string): string {
 export function taskLink(task: Task, { isBuyer }: Background = {}): string | undefined {
   const { kind, subject, command } = task;
   if (isDispute(task)) return link('dispute', subject);
-if (isAboutProvision(kind)) return link('product', task.asset ?? subject);
+  if (isAboutProvision(kind)) return link('product', task.asset ?? subject);
   const special = customerLink(task) ?? keyLink(kind, subject) ?? custodyLink(kind, subject);
   if (special) return special;
   if (['confirm-copy', 'release-key', 'check-copy', 'settle-deposit', 'deposit-ends'].includes(kind))

@@ -43,7 +43,7 @@ const stuck = () => rowsOf<{ excluded: string }>(report.data, 'repeats').filter(
         </div>
       </div>
     </div>
-<ProvidedFigures :report="report.data" />
+    <ProvidedFigures :report="report.data" />
     <p v-if="stuck()">
       {{
         t(

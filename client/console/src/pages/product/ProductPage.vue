@@ -32,7 +32,7 @@ watchEffect((onCleanup) => {
 
 const tabs = computed(() =>
   [
-{ id: 'dataset', title: t('数据介绍', 'Dataset'), isShown: provision.value },
+    { id: 'dataset', title: t('数据介绍', 'Dataset'), isShown: provision.value },
     { id: 'offer', title: t('商品介绍', 'Offer'), isShown: product.value },
     {
       id: 'sale',
@@ -50,7 +50,7 @@ const tabs = computed(() =>
 const tab = computed(() => {
   if (tabs.value.some((one) => one.id === route.query.tab)) return route.query.tab;
   if (isOwn.value && !isListingId(id)) return 'sale';
-if (provision.value && !isListingId(id)) return 'dataset';
+  if (provision.value && !isListingId(id)) return 'dataset';
   return product.value ? 'offer' : 'record';
 });
 </script>
@@ -63,7 +63,7 @@ if (provision.value && !isListingId(id)) return 'dataset';
         <a :href="link('shop')">{{ titles.shop }}</a> ›
         <a :href="link('shop', '', { sector: product.listing.sector })">{{ sectorName(product.listing.sector) }}</a>
       </template>
-<a v-else-if="provision" :href="link('shop')">{{ titles.shop }}</a>
+      <a v-else-if="provision" :href="link('shop')">{{ titles.shop }}</a>
       <a v-else-if="asset" :href="link('asset')">{{ titles.asset }}</a>
     </p>
     <h1 translate="no">{{ text(asset?.dataset.dataset?.title ?? provision?.title) || titles.product }}</h1>
@@ -72,7 +72,7 @@ if (provision.value && !isListingId(id)) return 'dataset';
     <template v-if="asset">
       <PageTabs :label="t('产品栏目', 'Sections of the product')" :current="tab" :tabs="tabs" />
       <OfferTab v-if="tab === 'offer' && product" :product="product" :manages="manages" />
-<DatasetTab v-else-if="tab === 'dataset' && provision" :provision="provision" />
+      <DatasetTab v-else-if="tab === 'dataset' && provision" :provision="provision" />
       <CustomersTab
         v-else-if="tab === 'customers' && product"
         :key="product.listing.id"
@@ -85,7 +85,7 @@ if (provision.value && !isListingId(id)) return 'dataset';
       <SaleTab v-else-if="me" :code="asset.code" />
       <SignInPrompt v-else />
     </template>
-<DatasetTab v-else-if="provision" :provision="provision" />
+    <DatasetTab v-else-if="provision" :provision="provision" />
   </LoadState>
   <!-- The history's list of statements brings its own. -->
   <ActionDialog v-if="tab !== 'history'" :key="tab" />

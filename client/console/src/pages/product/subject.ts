@@ -20,21 +20,21 @@ async function findProduct(asset: string): Promise<Product | undefined> {
 }
 
 interface Subject {
-asset?: api.Asset;
-product?: Product;
-provision?: Provision;
+  asset?: api.Asset;
+  product?: Product;
+  provision?: Provision;
 }
 
 export async function loadSubject(id: string, earlier: boolean): Promise<Subject> {
   // Some readers of an asset may not see its listings, and its record must still open.
   const product = await (isListingId(id) ? loadProduct(id, earlier) : findProduct(id).catch(() => undefined));
-try {
-const asset = product?.asset ?? (await get<api.Asset>(`/v1/assets/${encodeURIComponent(id)}`));
-return { product, asset, provision: asset.provision && (await loadProvision(asset.code)) };
-} catch (error) {
-// A visitor may read about data on application, although its record is for members.
-const provision = await loadProvision(id).catch(() => undefined);
-if (!provision) throw error;
-return { provision };
-}
+  try {
+    const asset = product?.asset ?? (await get<api.Asset>(`/v1/assets/${encodeURIComponent(id)}`));
+    return { product, asset, provision: asset.provision && (await loadProvision(asset.code)) };
+  } catch (error) {
+    // A visitor may read about data on application, although its record is for members.
+    const provision = await loadProvision(id).catch(() => undefined);
+    if (!provision) throw error;
+    return { provision };
+  }
 }

@@ -17,7 +17,7 @@ const listing = computed(() => listings?.get(way.data?.listing ?? ''));
   <div data-test="product">
     <h2>
       <a :href="link('product', code)" translate="no">{{ title }}</a>
-<span v-if="way.data?.provision" class="badge">{{ wayName(way.data.provision.way) }}</span>
+      <span v-if="way.data?.provision" class="badge">{{ wayName(way.data.provision.way) }}</span>
       <span v-if="state" class="badge" :class="state.tone">{{ state.title }}</span>
     </h2>
     <p v-if="way.error" class="muted">{{ errorText(way.error) }}</p>

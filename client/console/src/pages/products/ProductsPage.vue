@@ -17,7 +17,7 @@ const tabs = computed(() =>
   [
     { id: '', title: t('我的产品', 'My products') },
     { id: 'offers', title: t('挂牌与议价', 'Listings and price talks') },
-...(hasRules6() ? [{ id: 'provided', title: t('开放与共享', 'Provided data') }] : []),
+    ...(hasRules6() ? [{ id: 'provided', title: t('开放与共享', 'Provided data') }] : []),
     ...(hasRules4() ? [{ id: 'files', title: t('代存文件', 'Hosted files') }] : []),
   ].map((tab) => ({ ...tab, href: link('products', tab.id) })),
 );
@@ -29,14 +29,14 @@ const tabs = computed(() =>
       <a :href="link('products')">{{ titles.products }}</a>
     </p>
     <h1 v-if="provides">{{ t('提供数据', 'Provide data') }}</h1>
-<h1 v-else>{{ id === 'new' ? t('出售数据', 'Sell data') : t('批量登记', 'Register from a spreadsheet') }}</h1>
+    <h1 v-else>{{ id === 'new' ? t('出售数据', 'Sell data') : t('批量登记', 'Register from a spreadsheet') }}</h1>
   </div>
   <div v-else class="page-head">
     <h1>{{ titles.products }}</h1>
     <div v-if="may('sell')" class="row">
-<a v-if="hasRules6()" class="button" :href="link('products', 'provide')">{{ t('提供数据', 'Provide data') }}</a>
-<a class="button primary" :href="link('products', 'new')">{{ t('出售数据', 'Sell data') }}</a>
-</div>
+      <a v-if="hasRules6()" class="button" :href="link('products', 'provide')">{{ t('提供数据', 'Provide data') }}</a>
+      <a class="button primary" :href="link('products', 'new')">{{ t('出售数据', 'Sell data') }}</a>
+    </div>
   </div>
   <SignInPrompt v-if="!me" />
   <PowerNotice v-else-if="isNew && !may('sell')" power="sell" />
@@ -44,7 +44,7 @@ const tabs = computed(() =>
   <template v-else>
     <PageTabs :label="t('产品栏目', 'Sections of Products')" :current="id" :tabs="tabs" />
     <OffersTab v-if="id === 'offers'" />
-<ProvidedTab v-else-if="id === 'provided'" />
+    <ProvidedTab v-else-if="id === 'provided'" />
     <FilesTab v-else-if="id === 'files'" />
     <div v-else><ProductList /></div>
   </template>

@@ -14,7 +14,9 @@ import { loadWay } from '../../shared/selling/way';
 import ProductRow from './ProductRow.vue';
 
 const ROUND_OPERATIONS = 300;
-const provided = useLoad(() => loadList('/v1/provisions', (page: api.ProvisionPage) => page.provisions, { side: 'provider' }));
+const provided = useLoad(() =>
+  loadList('/v1/provisions', (page: api.ProvisionPage) => page.provisions, { side: 'provider' }),
+);
 const reported = useLoad(loadDownloads);
 const unfinished = computed(() => provided.data?.filter(({ obtainable }) => !obtainable) ?? []);
 
@@ -23,7 +25,8 @@ const signAll = () =>
     const operations: ReturnType<typeof preparationOf> = [];
     for (const { asset } of unfinished.value)
       if (operations.length < ROUND_OPERATIONS) operations.push(...preparationOf(await loadWay(asset)));
-    if (!operations.length) throw new Error(t('目前没有等待贵方签署的数据。', 'No dataset waits for your signature now.'));
+    if (!operations.length)
+      throw new Error(t('目前没有等待贵方签署的数据。', 'No dataset waits for your signature now.'));
     return { operations: () => operations };
   });
 </script>
@@ -35,9 +38,18 @@ const signAll = () =>
         <ActionButtons v-if="may('sell')" :actions="unfinished.length ? [signAll()] : []">
           <a :href="link('products', 'provide-table')">{{ t('用表格批量提供', 'Provide many from a spreadsheet') }}</a>
         </ActionButtons>
-        <ItemList v-slot="{ item }" :items="provided.data ?? []" :loaded="provided.data?.length" :empty="t('贵方尚未开放或共享数据，请从“提供数据”开始。', 'You provide no data yet. Begin with Provide data.')">
+        <ItemList
+          v-slot="{ item }"
+          :items="provided.data ?? []"
+          :loaded="provided.data?.length"
+          :empty="
+            t('贵方尚未开放或共享数据，请从“提供数据”开始。', 'You provide no data yet. Begin with Provide data.')
+          "
+        >
           <ProductRow :key="item.asset" :code="item.asset" :title="text(item.title)" />
-          <span v-if="reported.data" class="muted">{{ t('下载次数：', 'Downloads: ') }}{{ count(reported.data.get(item.asset)?.downloads ?? 0) }}</span>
+          <span v-if="reported.data" class="muted"
+            >{{ t('下载次数：', 'Downloads: ') }}{{ count(reported.data.get(item.asset)?.downloads ?? 0) }}</span
+          >
         </ItemList>
       </LoadState>
     </div>

@@ -18,7 +18,7 @@ const tabs = computed(() => {
     ...(isExchange.value ? [orders, ...holdings] : [...holdings, orders]),
     { id: 'licences', title: t('授权', 'Licences') },
     { id: 'offers', title: t('议价', 'Negotiations') },
-...(hasRules6() ? [{ id: 'applications', title: t('申请与共享', 'Applications and shared data') }] : []),
+    ...(hasRules6() ? [{ id: 'applications', title: t('申请与共享', 'Applications and shared data') }] : []),
   ].map((tab) => ({ ...tab, href: link('purchases', tab.id) }));
 });
 const current = computed(() => (tabs.value.find(({ id }) => id === route.id) ?? tabs.value[0]).id);
@@ -53,7 +53,7 @@ const refresh = () => revision.value++;
         <HoldingsTab v-if="current === 'holdings'" />
         <OrderList v-else-if="current === 'orders'" :side="side" />
         <LicencesTab v-else-if="current === 'licences'" />
-<ReceivedTab v-else-if="current === 'applications'" />
+        <ReceivedTab v-else-if="current === 'applications'" />
         <NegotiationList v-else side="buyer" />
       </div>
     </template>

@@ -7,12 +7,18 @@ import ApplicationList from '../../shared/provision/ApplicationList.vue';
 import { wayName } from '../../shared/provision/provision';
 import { loadList } from '../../shared/records/records';
 
-const received = useLoad(() => loadList('/v1/provisions', (page: api.ProvisionPage) => page.provisions, { side: 'recipient' }));
+const received = useLoad(() =>
+  loadList('/v1/provisions', (page: api.ProvisionPage) => page.provisions, { side: 'recipient' }),
+);
 </script>
 
 <template>
   <LoadState :of="received">
-    <ItemList v-slot="{ item }" :items="received.data ?? []" :empty="t('贵方目前没有获准使用或获得共享的数据。', 'No data is approved for you or shared with you now.')">
+    <ItemList
+      v-slot="{ item }"
+      :items="received.data ?? []"
+      :empty="t('贵方目前没有获准使用或获得共享的数据。', 'No data is approved for you or shared with you now.')"
+    >
       <div>
         <h2>
           <a :href="link('product', item.asset)" translate="no">{{ text(item.title) }}</a>
@@ -25,5 +31,7 @@ const received = useLoad(() => loadList('/v1/provisions', (page: api.ProvisionPa
   </LoadState>
   <h2 class="desk-heading">{{ t('贵方的申请', 'Your applications') }}</h2>
   <ApplicationList side="applicant" />
-  <p><a :href="link('shop', '', { way: 'application' })">{{ t('查找可申请的数据', 'Find data to apply for') }}</a></p>
+  <p>
+    <a :href="link('shop', '', { way: 'application' })">{{ t('查找可申请的数据', 'Find data to apply for') }}</a>
+  </p>
 </template>

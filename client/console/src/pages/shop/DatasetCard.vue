@@ -13,7 +13,9 @@ defineProps<{ dataset: Provision }>();
       <span class="badge" :class="dataset.way === 'open' ? 'good' : 'warn'">{{ wayName(dataset.way) }}</span>
       <span class="muted format" translate="no">{{ formatName(dataset.media_type) }}</span>
     </div>
-    <h2 translate="no"><a :href="link('product', dataset.asset, { tab: 'dataset' })">{{ text(dataset.title) }}</a></h2>
+    <h2 translate="no">
+      <a :href="link('product', dataset.asset, { tab: 'dataset' })">{{ text(dataset.title) }}</a>
+    </h2>
     <p class="muted description" translate="no">{{ text(dataset.description) }}</p>
     <p class="seller" translate="no">{{ text(dataset.provider_name) }}</p>
     <div class="page-head foot">

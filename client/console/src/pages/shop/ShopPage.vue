@@ -1,7 +1,20 @@
 <!-- The first page: what this market is, and what is on offer. One request fills it. -->
 <script setup lang="ts">
 import { computed, ref, watch } from 'vue';
-import { assetTitle, count, get, go, link, me, parseMoney, route, sectorName, siteName, t, type Query } from '../../frame';
+import {
+  assetTitle,
+  count,
+  get,
+  go,
+  link,
+  me,
+  parseMoney,
+  route,
+  sectorName,
+  siteName,
+  t,
+  type Query,
+} from '../../frame';
 import { useOffers, type ShopAnswer } from '../../shared/listings/offers';
 import { productsOf } from '../../shared/listings/products';
 import PagedList from '../../shared/lists/PagedList.vue';
@@ -24,10 +37,13 @@ const order = computed(() => {
 const question = () => ({ ...filter.value, order: order.value });
 const isFiltered = computed(() => [route.query.way, ...Object.values(filter.value)].some(Boolean));
 // An older node knows no `way`, and the first page should not wait to learn the node's version.
-const read = (path: string, query: Query) => get<ShopAnswer>(path, query).catch((error: { code?: string }) => error.code === 'BAD_REQUEST' ? get<ShopAnswer>(path, { ...query, way: undefined }) : Promise.reject(error));
+const read = (path: string, query: Query) =>
+  get<ShopAnswer>(path, query).catch((error: { code?: string }) =>
+    error.code === 'BAD_REQUEST' ? get<ShopAnswer>(path, { ...query, way: undefined }) : Promise.reject(error),
+  );
 function itemsOf({ offers, datasets = [], sequence = [] }: ShopAnswer) {
-const placeOf = (item: { id?: string; asset: string }) => sequence.indexOf(item.id ?? item.asset);
-return [...offers, ...datasets].sort((a, b) => placeOf(a) - placeOf(b));
+  const placeOf = (item: { id?: string; asset: string }) => sequence.indexOf(item.id ?? item.asset);
+  return [...offers, ...datasets].sort((a, b) => placeOf(a) - placeOf(b));
 }
 const offers = usePages('/v1/shop', () => ({ ...question(), way: route.query.way || 'all' }), itemsOf, CARDS, read);
 const onSale = computed(() => offers.items.filter((item) => 'id' in item));
@@ -35,16 +51,20 @@ const onSale = computed(() => offers.items.filter((item) => 'id' in item));
 const isPaged = computed(() => offers.cursors.length > 0 || Boolean(offers.load.data?.next));
 const offersOf = useOffers(() => (isPaged.value ? onSale.value.map(({ asset }) => asset) : []), question);
 const products = computed(() => {
-const placeOf = (asset: string) => offers.items.findIndex((item) => item.asset === asset);
-const all = [...productsOf(onSale.value, offersOf, isByPrice.value), ...offers.items.filter((item) => 'way' in item)];
-if (onSale.value.length === offers.items.length) return all;
-return all.sort((a, b) => placeOf([a].flat()[0].asset) - placeOf([b].flat()[0].asset));
+  const placeOf = (asset: string) => offers.items.findIndex((item) => item.asset === asset);
+  const all = [...productsOf(onSale.value, offersOf, isByPrice.value), ...offers.items.filter((item) => 'way' in item)];
+  if (onSale.value.length === offers.items.length) return all;
+  return all.sort((a, b) => placeOf([a].flat()[0].asset) - placeOf([b].flat()[0].asset));
 });
 const answer = computed(() => offers.load.data?.answer);
 const ways = computed(() => {
-const { open, application } = answer.value?.ways ?? {};
-if (!open && !application && !route.query.way) return [];
-return [{ way: undefined, title: t('全部数据', 'All data') }, ...['open', 'application'].map((way) => ({ way, title: wayName(way) })), { way: 'sale', title: t('在售产品', 'For sale') }];
+  const { open, application } = answer.value?.ways ?? {};
+  if (!open && !application && !route.query.way) return [];
+  return [
+    { way: undefined, title: t('全部数据', 'All data') },
+    ...['open', 'application'].map((way) => ({ way, title: wayName(way) })),
+    { way: 'sale', title: t('在售产品', 'For sale') },
+  ];
 });
 const sectors = computed(() => [...new Set([...(answer.value?.sectors ?? []), filter.value.sector])].filter(Boolean));
 const found = computed(() => {
@@ -92,9 +112,15 @@ watch(
       <button class="button primary large">{{ t('搜索', 'Search') }}</button>
     </form>
   </section>
-<nav v-if="ways.length" class="chips" :aria-label="t('提供方式', 'Way of provision')">
-<a v-for="{ way, title } in ways" :key="title" :href="link('shop', '', { ...route.query, way })" :aria-current="way === route.query.way ? 'true' : undefined">{{ title }}</a>
-</nav>
+  <nav v-if="ways.length" class="chips" :aria-label="t('提供方式', 'Way of provision')">
+    <a
+      v-for="{ way, title } in ways"
+      :key="title"
+      :href="link('shop', '', { ...route.query, way })"
+      :aria-current="way === route.query.way ? 'true' : undefined"
+      >{{ title }}</a
+    >
+  </nav>
   <nav v-if="sectors.length" class="chips" :aria-label="t('行业', 'Sectors')">
     <a
       v-for="sector in [undefined, ...sectors]"
@@ -121,9 +147,9 @@ watch(
   <PagedList :of="offers" :empty="empty">
     <ul class="cards">
       <template v-for="one in products" :key="Array.isArray(one) ? one[0].id : one.asset">
-<OfferCard v-if="Array.isArray(one)" :plans="one" />
-<DatasetCard v-else :dataset="one" />
-</template>
+        <OfferCard v-if="Array.isArray(one)" :plans="one" />
+        <DatasetCard v-else :dataset="one" />
+      </template>
     </ul>
   </PagedList>
   <p v-if="!me" class="muted">

@@ -15,12 +15,12 @@ const headline = () =>
     local: t('其他电脑上的买方无法下载', 'Buyers on other computers cannot download'),
     nearby: t('买方只能通过本网址下载', 'Buyers can download only through this site'),
     ready: t('文件已可交付', 'The file is ready for buyers'),
-...(isProvided && {
-none: t('目前无法下载', 'Nobody can download yet'),
-local: t('其他电脑无法下载', 'Other computers cannot download'),
-nearby: t('文件已就绪，只能通过本网址下载', 'The file is ready, but only through this site'),
-ready: t('文件已可交付', 'The file is ready'),
-}),
+    ...(isProvided && {
+      none: t('目前无法下载', 'Nobody can download yet'),
+      local: t('其他电脑无法下载', 'Other computers cannot download'),
+      nearby: t('文件已就绪，只能通过本网址下载', 'The file is ready, but only through this site'),
+      ready: t('文件已可交付', 'The file is ready'),
+    }),
   })[reach.state];
 </script>
 

@@ -44,7 +44,10 @@ function fileName(dataset: Partial<decoded.Dataset> | undefined, asset: string):
 }
 
 /** Numbered as `sanquan fetch` numbers a folder, so that a correction sorts behind what it corrects. */
-function editionName(dataset: Partial<decoded.Dataset> | undefined, { asset, number, original, name }: api.Edition): string {
+function editionName(
+  dataset: Partial<decoded.Dataset> | undefined,
+  { asset, number, original, name }: api.Edition,
+): string {
   const place = String(original || number).padStart(6, '0') + (original && original !== number ? `.${number}` : '');
   return `${place}-${fileName(dataset && { ...dataset, identifier: name || dataset.identifier }, asset)}`;
 }
@@ -82,7 +85,7 @@ async function receive(
   const { source, edition } = given ? { source: given, edition: given.named } : await findSource(id);
   if (!source) return void arrivals.delete(id);
   const [{ content }, { dataset }] = [source, await loadContact(source)];
-const entry = given?.name ? { ...dataset, identifier: given.name } : dataset;
+  const entry = given?.name ? { ...dataset, identifier: given.name } : dataset;
   const name = edition ? editionName(entry, edition) : fileName(entry, source.asset);
   const transfer = unfinished.get(id) ?? new Transfer(await openHasher(), await openSpool());
   unfinished.set(id, transfer);

@@ -50,7 +50,9 @@ function showNewer() {
     </template>
     <NoForwarder v-if="found.isLicensed && !reachesSellers" />
     <ul>
-      <EditionRow v-for="edition in found.editions" :key="edition.number" :edition="edition" :of="found"><slot :edition="edition" /></EditionRow>
+      <EditionRow v-for="edition in found.editions" :key="edition.number" :edition="edition" :of="found"
+        ><slot :edition="edition"
+      /></EditionRow>
     </ul>
     <div v-if="before || oldest > 1" class="row no-print">
       <button class="button" :disabled="!before" @click="showNewer">{{ t('较新的版次', 'Newer') }}</button>

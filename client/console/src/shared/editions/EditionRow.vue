@@ -68,7 +68,7 @@ const obstacle = computed(() => {
       <p v-if="obstacle" class="muted">{{ obstacle }}</p>
     </div>
     <DownloadButton v-if="edition.order && edition.state === 'OK'" :id="editionId(edition.order, edition.number)" />
-<slot v-else />
+    <slot v-else />
     <ActionButtons :actions="editionActions(of, edition)" />
   </li>
 </template>

@@ -51,11 +51,21 @@ function publishingNote(isLive: boolean, isCorrection: boolean, isReviewed: bool
 }
 
 function providedNote(isLive: boolean, isCorrection: boolean): string {
-if (!isLive) return t('原文件立即停止提供。更正后的文件重新通过保密审查后方可下载。', 'The old file is no longer delivered. The corrected one can be downloaded after a new secrecy review.');
-return isCorrection ? t('更正版将取代原版。', 'The correction takes its place.') : t('有权获取该数据的各方均可取得新一版。', 'Everybody who may have this data gets the new edition.');
+  if (!isLive)
+    return t(
+      '原文件立即停止提供。更正后的文件重新通过保密审查后方可下载。',
+      'The old file is no longer delivered. The corrected one can be downloaded after a new secrecy review.',
+    );
+  return isCorrection
+    ? t('更正版将取代原版。', 'The correction takes its place.')
+    : t('有权获取该数据的各方均可取得新一版。', 'Everybody who may have this data gets the new edition.');
 }
 
-const unpreparedCorrectionText = () => t('签署提供之后才能更正文件。也可以停止提供该数据，再用正确的文件重新提供。', 'A file can be corrected only after you have signed to provide it. You can also withdraw this dataset, and provide the right file.');
+const unpreparedCorrectionText = () =>
+  t(
+    '签署提供之后才能更正文件。也可以停止提供该数据，再用正确的文件重新提供。',
+    'A file can be corrected only after you have signed to provide it. You can also withdraw this dataset, and provide the right file.',
+  );
 
 const unlistedCorrectionText = () =>
   t(
@@ -70,7 +80,8 @@ async function publishingForm(code: string, corrected?: api.Edition): Promise<Fo
     requireKeeper(code),
   ]);
   // The ledger corrects a file by processing it, which must follow the earlier stages. Nothing is uploaded in vain.
-  if (!series.live && ['REGISTERED', 'LICENSED'].includes(entry.asset.stage)) throw new Error(entry.provision ? unpreparedCorrectionText() : unlistedCorrectionText());
+  if (!series.live && ['REGISTERED', 'LICENSED'].includes(entry.asset.stage))
+    throw new Error(entry.provision ? unpreparedCorrectionText() : unlistedCorrectionText());
   const [{ asset }, check] = [entry, await loadEditionCheck(entry, series.live, corrected?.content)];
   const shelf = keeper?.host ? await loadShelf(keeper.host) : undefined;
   let file: File | undefined;
@@ -95,7 +106,9 @@ async function publishingForm(code: string, corrected?: api.Edition): Promise<Fo
   const isNamed = series.publishers.some(({ organisation }) => organisation === myId());
   const oneOff = series.live ? undefined : { content: asset.content, publisher: myId() };
   return {
-    note: entry.provision ? providedNote(series.live, Boolean(corrected)) : publishingNote(series.live, Boolean(corrected), series.reviewers.length > 0),
+    note: entry.provision
+      ? providedNote(series.live, Boolean(corrected))
+      : publishingNote(series.live, Boolean(corrected), series.reviewers.length > 0),
     fields: [check.chosen.attach(content), ...check.fields, ...(corrected ? [] : [day]), note],
     signers: () => (isNamed ? [] : asset.owners.map(({ organisation }) => organisation)),
     async prepare(answers, onProgress) {

@@ -43,7 +43,9 @@ export const getNet = (path: string, query: Query): Promise<Sheet> =>
 
 /** It leads with the datasets that can be obtained, unless the node is too old to know them. */
 export const loadTargets = (query: Query): Promise<Sheet> =>
-getNet('/v1/reports/targets', { ...query, obtainable: true }).catch((error: { code?: string }) => error.code === 'BAD_REQUEST' ? getNet('/v1/reports/targets', query) : Promise.reject(error));
+  getNet('/v1/reports/targets', { ...query, obtainable: true }).catch((error: { code?: string }) =>
+    error.code === 'BAD_REQUEST' ? getNet('/v1/reports/targets', query) : Promise.reject(error),
+  );
 
 export const hasNet = (report: Sheet) => rowsOf<Turnover>(report, 'totals').some((row) => row.net !== undefined);
 

@@ -60,7 +60,9 @@ const figures = ({ result, made_ms }: api.SignedInspection) => [
           {{
             inspections.office
               ? t('由主管部门统计并签署：', 'An office counted and signed this: ')
-              : isProvided ? t('由提供方自行统计并签署：', 'The provider counted and signed this: ') : t('由卖方自行统计并签署：', 'The seller counted and signed this: ')
+              : isProvided
+                ? t('由提供方自行统计并签署：', 'The provider counted and signed this: ')
+                : t('由卖方自行统计并签署：', 'The seller counted and signed this: ')
           }}<PartyName :id="counted.signer" />
         </p>
         <p v-if="!counted.result.identifiers">

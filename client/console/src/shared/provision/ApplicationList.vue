@@ -10,7 +10,12 @@ import { applicationActions } from './applications';
 
 const PAGE_APPLICATIONS = 20;
 const { side, asset } = defineProps<{ side: 'applicant' | 'provider'; asset?: string }>();
-const pages = usePages('/v1/applications', () => ({ side, asset }), (page: api.DataApplicationPage) => page.applications, PAGE_APPLICATIONS);
+const pages = usePages(
+  '/v1/applications',
+  () => ({ side, asset }),
+  (page: api.DataApplicationPage) => page.applications,
+  PAGE_APPLICATIONS,
+);
 </script>
 
 <template>
@@ -18,7 +23,9 @@ const pages = usePages('/v1/applications', () => ({ side, asset }), (page: api.D
     <ul class="desk-list">
       <li v-for="one in pages.items" :key="one.id" class="card desk-item" data-test="application">
         <div>
-          <a v-if="!asset" :href="link('product', one.asset)" translate="no"><strong>{{ text(one.title) }}</strong></a>
+          <a v-if="!asset" :href="link('product', one.asset)" translate="no"
+            ><strong>{{ text(one.title) }}</strong></a
+          >
           <p v-if="side !== 'applicant'">{{ t('申请方：', 'Applicant: ') }}<PartyName :id="one.applicant" /></p>
           <p v-if="side !== 'provider'">{{ t('提供方：', 'Provider: ') }}<PartyName :id="one.provider" /></p>
           <ApplicationFacts :application="one" />

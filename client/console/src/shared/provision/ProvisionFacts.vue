@@ -11,11 +11,15 @@ defineProps<{ of: Omit<ProvisionTerms, 'file'> }>();
   <dd>{{ wayName(of.way) }}</dd>
   <template v-if="of.conditions?.length">
     <dt>{{ t('开放条件', 'Conditions') }}</dt>
-    <dd translate="no"><div v-for="(line, index) in of.conditions" :key="index">{{ visible(line) }}</div></dd>
+    <dd translate="no">
+      <div v-for="(line, index) in of.conditions" :key="index">{{ visible(line) }}</div>
+    </dd>
   </template>
   <template v-if="of.offices?.length">
     <dt>{{ t('共享对象', 'Shared with') }}</dt>
-    <dd><div v-for="office in of.offices" :key="office"><PartyName :id="office" /></div></dd>
+    <dd>
+      <div v-for="office in of.offices" :key="office"><PartyName :id="office" /></div>
+    </dd>
   </template>
   <dt>{{ t('使用条款', 'Terms of use') }}</dt>
   <dd v-if="of.terms" translate="no">{{ visible(of.terms) }}</dd>

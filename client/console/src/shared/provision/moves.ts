@@ -15,7 +15,9 @@ export function preparationOf(way: Way): wire.Operation[] {
   return open
     .filter(({ by, state, operation }) => operation && state !== 'blocked' && by.includes(myId()))
     .map(({ operation }) => operation as wire.Operation)
-    .map((one) => one.declare_stage_not_needed ? { declare_stage_not_needed: { ...one.declare_stage_not_needed, reason } } : one);
+    .map((one) =>
+      one.declare_stage_not_needed ? { declare_stage_not_needed: { ...one.declare_stage_not_needed, reason } } : one,
+    );
 }
 
 export function channelOperation(way?: Way): wire.Operation {
@@ -25,7 +27,11 @@ export function channelOperation(way?: Way): wire.Operation {
 }
 
 export const provisionRefusal = (way: Way | undefined, reason: string): wire.Operation => ({
-  make_statement: { form: 'provision-refusal', answers: way?.provision?.statement, values: valuesOf({ reason: oneLine(reason) }) },
+  make_statement: {
+    form: 'provision-refusal',
+    answers: way?.provision?.statement,
+    values: valuesOf({ reason: oneLine(reason) }),
+  },
 });
 
 export const decideProvision = (way: Way): Action[] => [

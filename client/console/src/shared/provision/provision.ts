@@ -33,7 +33,10 @@ export const checkLength = (answer: string) =>
   bytesOf(oneLine(answer)) > VALUE_BYTES_MAX &&
   t('内容过长，每段最多约 170 个汉字。', 'This is too long. A paragraph can have about 500 letters.');
 
-export const provisionOperation = (code: string, { way, file, terms, conditions, offices }: ProvisionTerms): wire.Operation => ({
+export const provisionOperation = (
+  code: string,
+  { way, file, terms, conditions, offices }: ProvisionTerms,
+): wire.Operation => ({
   make_statement: {
     form: 'provision',
     subject: `asset/${code}`,
@@ -57,8 +60,12 @@ export const provisionFields = (before?: ProvisionTerms, mayOpen = true): Field[
     label: t('提供方式', 'Way of provision'),
     choices: WAYS.filter((way) => mayOpen || way !== 'open').map((value) => ({ value, label: wayName(value) })),
     initial: before?.way,
-    warn: (way) => way === 'open' &&
-      t('经主管部门批准后，任何人无须账户即可下载完整文件。', 'Once the authority approves, anybody can download the whole file, without an account.'),
+    warn: (way) =>
+      way === 'open' &&
+      t(
+        '经主管部门批准后，任何人无须账户即可下载完整文件。',
+        'Once the authority approves, anybody can download the whole file, without an account.',
+      ),
   },
   {
     name: 'conditions',

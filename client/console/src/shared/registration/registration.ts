@@ -126,6 +126,10 @@ export function registration(registrant: Registrant, answers: Answers, shares = 
 }
 
 /** Gives an entry from a catalogue its file, and the officer that it may lack. */
-export const contentOperation = (code: string, asset: { responsible_officer?: string }, content: string): wire.Operation => ({
+export const contentOperation = (
+  code: string,
+  asset: { responsible_officer?: string },
+  content: string,
+): wire.Operation => ({
   amend_asset: { asset: code, content, responsible_officer: asset.responsible_officer ? '' : myId() },
 });

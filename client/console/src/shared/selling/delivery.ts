@@ -35,8 +35,8 @@ export interface Delivery extends Arrangement {
   /** Those that could take the asset. */
   hosts: Host[];
   isRaw?: boolean;
-/** It has no price, so a host may have it with the owner's consent. */
-isProvided?: boolean;
+  /** It has no price, so a host may have it with the owner's consent. */
+  isProvided?: boolean;
 }
 
 export async function loadArrangement(): Promise<Arrangement> {
@@ -80,13 +80,17 @@ export async function loadDelivery(asset: string, content: string, isProvided = 
     return { ...arrangement, keeper, shelf, hosts: [], reach: await loadReach(myId(), asset, content) };
   }
   const hosts = isOffered ? await loadHostsFor(arrangement) : [];
-  const isRaw = !isProvided && hosts.length > 0 && (await isRawPublicData(asset, hosts[0].organisation, Boolean(service)));
+  const isRaw =
+    !isProvided && hosts.length > 0 && (await isRawPublicData(asset, hosts[0].organisation, Boolean(service)));
   const mayAnswer = service && (!keeper || (await awaitStart(service, asset)));
   const reach: Reach = mayAnswer ? await loadReach(myId(), asset, content) : { state: service ? 'down' : 'none' };
   return { ...arrangement, keeper, hosts: isRaw ? [] : hosts, isRaw, isProvided, reach };
 }
 
-export function deliveryActions(asset: string, { service, host, keeper, shelf, hosts, isProvided }: Delivery): Action[] {
+export function deliveryActions(
+  asset: string,
+  { service, host, keeper, shelf, hosts, isProvided }: Delivery,
+): Action[] {
   return [
     keeper?.host ? leaveHost(shelf, asset) : undefined,
     keeper && service && moveService(service),

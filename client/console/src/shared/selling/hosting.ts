@@ -34,9 +34,23 @@ export const hostField = (hosts: Host[]): Field => ({
 });
 
 /** A seller has one address, so its own service must go first. Raw public data needs the owner's consent. */
-export const hostOperations = (asset: string, host: string, { hasOwnService = false, consents = false } = {}): wire.Operation[] => [
+export const hostOperations = (
+  asset: string,
+  host: string,
+  { hasOwnService = false, consents = false } = {},
+): wire.Operation[] => [
   ...(hasOwnService ? [{ publish_service: {} }] : []),
-...(consents ? [{ make_statement: { form: 'hosting-consent', subject: `asset/${asset}`, values: [{ name: 'party', value: host }] } }] : []),
+  ...(consents
+    ? [
+        {
+          make_statement: {
+            form: 'hosting-consent',
+            subject: `asset/${asset}`,
+            values: [{ name: 'party', value: host }],
+          },
+        },
+      ]
+    : []),
   { host_asset: { asset, host } },
 ];
 

@@ -20,12 +20,16 @@ export const stepTitle = (step: Step) => withoutJargon(text(step.title));
 export const isMyTurn = (step: Step) => step.state === 'ready' && step.by.includes(myId());
 export const isSoleSeller = (way: Way) => way.owners.join() === myId() && way.seller === myId() && !way.asset.derived;
 /** The reader sells its own file unchanged, so the grant and the stages need no decision. */
-export const isPlain = (way: Way) => !way.provision && isSoleSeller(way) && way.asset.source_class === 'ENTERPRISE_DATA';
+export const isPlain = (way: Way) =>
+  !way.provision && isSoleSeller(way) && way.asset.source_class === 'ENTERPRISE_DATA';
 export const isPreparation = ({ step }: Step) => ['grant', 'license', 'aggregate', 'process'].includes(step);
 /** One signature takes all these steps. */
 export const isPartOfListing = (way: Way, step: Step) => isPlain(way) && (isPreparation(step) || step.step === 'offer');
 /** The same for data without a price. Personal data must really be processed. */
-export const isPartOfProvision = (way: Way, step: Step) => Boolean(way.provision) && (['officer', 'consent', 'share'].includes(step.step) || (isPreparation(step) && !(step.step === 'process' && way.asset.source_class === 'PERSONAL_DATA')));
+export const isPartOfProvision = (way: Way, step: Step) =>
+  Boolean(way.provision) &&
+  (['officer', 'consent', 'share'].includes(step.step) ||
+    (isPreparation(step) && !(step.step === 'process' && way.asset.source_class === 'PERSONAL_DATA')));
 
 export const endedListingText = () =>
   t(
@@ -54,10 +58,13 @@ export function saleState(way: Way): SaleState {
       tone: 'bad',
       steps: [...blocked, ...earlier.filter(isMyTurn)],
     };
-if (way.provision && way.obtainable && !due.length) return { name: 'provided', title: t('提供中', 'Provided'), tone: 'good', steps: [] };
-if (way.provision?.in_force && !due.length) return { name: 'to-do', title: t('待办：安排交付', 'To do: arrange the delivery'), tone: 'warn', steps: [] };
-const joint = due.find((step) => isPartOfProvision(way, step) && isMyTurn(step));
-if (joint) return { name: 'to-do', title: t('待办：签署提供', 'To do: sign to provide it'), tone: 'warn', steps: [joint] };
+  if (way.provision && way.obtainable && !due.length)
+    return { name: 'provided', title: t('提供中', 'Provided'), tone: 'good', steps: [] };
+  if (way.provision?.in_force && !due.length)
+    return { name: 'to-do', title: t('待办：安排交付', 'To do: arrange the delivery'), tone: 'warn', steps: [] };
+  const joint = due.find((step) => isPartOfProvision(way, step) && isMyTurn(step));
+  if (joint)
+    return { name: 'to-do', title: t('待办：签署提供', 'To do: sign to provide it'), tone: 'warn', steps: [joint] };
   if (way.on_sale) return { name: 'on-sale', title: t('在售', 'On sale'), tone: 'good', steps: [] };
   const steps = earlier.length ? earlier : due.slice(0, 1);
   const mine = steps.filter(isMyTurn);

@@ -159,7 +159,8 @@ export const assetWordings = {
   },
   async set_channel({ asset, channel, bodies }, read) {
     const [title, who] = [await read.title(asset), await read.parties(bodies)];
-if (channel === 'CHANNEL_SHARE' && !bodies.length) return t(`允许${title}依申请无偿提供`, `allow ${title} to be provided on application, free of charge`);
+    if (channel === 'CHANNEL_SHARE' && !bodies.length)
+      return t(`允许${title}依申请无偿提供`, `allow ${title} to be provided on application, free of charge`);
     return {
       CHANNEL_TRADE: t(`允许${title}有偿交易`, `allow ${title} to be traded for money`),
       CHANNEL_EXCHANGE: t(
@@ -176,7 +177,7 @@ if (channel === 'CHANNEL_SHARE' && !bodies.length) return t(`允许${title}依�
   },
   async license_asset({ asset, grant }, read) {
     const title = await read.title(asset);
-if (!grant) return t(`着手提供${title}`, `prepare to provide ${title}`);
+    if (!grant) return t(`着手提供${title}`, `prepare to provide ${title}`);
     return t(`开始经营${title}`, `begin to operate ${title}`);
   },
   async process_asset({ asset, steps, edition }, read) {

@@ -13,4 +13,3 @@ export interface Occasion {
   take(name: string): string;
 }
 export type Own = (occasion: Occasion) => string | Deed | undefined | Promise<string | Deed | undefined>;
-

@@ -22,10 +22,12 @@ export async function preparationDeed(operations: decoded.Operation[], read: Rea
   if (last?.stage !== 'PROCESSED' || steps.some((step) => step?.asset !== last.asset)) return undefined;
   if (grant && !isPlain(grant, read.actor)) return undefined;
   const title = await read.title(last.asset);
-const isProvided = !grant && operations.some(({ license_asset }) => license_asset && !license_asset.grant);
+  const isProvided = !grant && operations.some(({ license_asset }) => license_asset && !license_asset.grant);
   const end = grant && when(grant.valid_until_ms);
   return {
-    does: isProvided ? t(`按原样提供${title}`, `provide ${title} as it is`) : t(`自行销售${title}`, `become the seller of ${title}`),
+    does: isProvided
+      ? t(`按原样提供${title}`, `provide ${title} as it is`)
+      : t(`自行销售${title}`, `become the seller of ${title}`),
     notes: [
       end
         ? t(`所售许可最长可至 ${end}`, `The licences that you sell end by ${end}`)

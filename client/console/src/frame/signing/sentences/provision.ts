@@ -10,7 +10,17 @@ export const provisionDeeds: Record<string, Own> = {
       ['application', t(`将${about}有条件开放，依申请提供`, `provide ${about} on application`)],
       ['shared', t(`与下列部门共享${about}`, `share ${about} with the offices below`)],
     ]).get(take('way'));
-    return does && { does, notes: [t('不收取费用。提供方式须经主管部门批准，可随时停止提供', 'It is free of charge. The authority must approve this way, and it can be withdrawn')] };
+    return (
+      does && {
+        does,
+        notes: [
+          t(
+            '不收取费用。提供方式须经主管部门批准，可随时停止提供',
+            'It is free of charge. The authority must approve this way, and it can be withdrawn',
+          ),
+        ],
+      }
+    );
   },
   async 'provision-refusal'({ read, terms }) {
     const about = await subjectText((await read.statement(terms.answers)).terms?.subject ?? '', read);
@@ -18,7 +28,10 @@ export const provisionDeeds: Record<string, Own> = {
   },
   async 'hosting-consent'({ read, about, take }) {
     const who = await read.party(take('party'));
-    return { does: t(`同意${who}代存${about}的原始文件`, `consent that ${who} holds the raw file of ${about}`), isAside: true };
+    return {
+      does: t(`同意${who}代存${about}的原始文件`, `consent that ${who} holds the raw file of ${about}`),
+      isAside: true,
+    };
   },
   async 'delivery-consent'({ read, about, take }) {
     const who = await read.party(take('party'));

@@ -47,7 +47,7 @@ function checkBooked(holder: string, asked: decoded.MakeStatement | undefined, {
 
 const OWN = new Map<string, Own>(
   Object.entries<Own>({
-...provisionDeeds,
+    ...provisionDeeds,
     'membership-request': ({ to }) => t(`向${to}申请入会`, `ask ${to} for admission as a member`),
     'deposit-notice'({ to, take }) {
       const sum = sumOf(take('amount'));

@@ -43,11 +43,13 @@ const PHRASES: { [Name in Exclude<keyof Operations, CountedByName>]: Phrase<Oper
   refund_order: (n) => t(`办理 ${n} 笔退款`, `make ${n} refunds`),
   host_asset: (n) =>
     t(`委托代存 ${n} 项资产，代存方可读取其文件`, `let a host read and deliver the files of ${n} assets`),
-set_channel(n, { channel, bodies }) {
-if (channel === 'CHANNEL_OPEN') return t(`将 ${n} 项数据向所有人开放`, `open ${n} datasets to everybody`);
-if (channel !== 'CHANNEL_SHARE') return false;
-return bodies.length ? t(`允许 ${n} 项数据在部门间共享`, `allow ${n} datasets to be shared between offices`) : t(`允许 ${n} 项数据依申请提供`, `allow ${n} datasets to be provided on application`);
-},
+  set_channel(n, { channel, bodies }) {
+    if (channel === 'CHANNEL_OPEN') return t(`将 ${n} 项数据向所有人开放`, `open ${n} datasets to everybody`);
+    if (channel !== 'CHANNEL_SHARE') return false;
+    return bodies.length
+      ? t(`允许 ${n} 项数据在部门间共享`, `allow ${n} datasets to be shared between offices`)
+      : t(`允许 ${n} 项数据依申请提供`, `allow ${n} datasets to be provided on application`);
+  },
   sign_draft: (n) => t(`同意 ${n} 份草案`, `agree to ${n} drafts`),
   book_line(n, { meaning, amendment }) {
     const kind = lineKindName(meaning?.kind);
@@ -80,7 +82,8 @@ return bodies.length ? t(`允许 ${n} 项数据在部门间共享`, `allow ${n} 
   cast_vote: (n, { approve }) =>
     approve ? t(`赞成 ${n} 项提案`, `vote for ${n} proposals`) : t(`反对 ${n} 项提案`, `vote against ${n} proposals`),
   make_statement(n, { form: key, negative, values }) {
-if (key === 'provision' && values.some(({ name, value }) => name === 'way' && value === 'open')) return t(`将 ${n} 项数据无条件开放`, `provide ${n} datasets to everybody`);
+    if (key === 'provision' && values.some(({ name, value }) => name === 'way' && value === 'open'))
+      return t(`将 ${n} 项数据无条件开放`, `provide ${n} datasets to everybody`);
     const form = rowTitle('form', key);
     return t(
       `出具 ${n} 份${negative ? '结论为不通过的' : ''}“${form}”`,

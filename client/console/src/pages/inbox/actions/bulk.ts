@@ -41,15 +41,15 @@ const APPROVALS: Record<string, Decide> = {
   review: reviewing(true),
   'review-edition': (task) => editionChange(task.asset ?? '', editionOf(task), 'APPROVE_EDITION'),
   approve: ({ subject }) => ({ change_listing: { listing: subject, change: 'APPROVE' } }),
-provision: ({ way }) => channelOperation(way),
-'data-application': ({ application }) => approvalOf(application),
+  provision: ({ way }) => channelOperation(way),
+  'data-application': ({ application }) => approvalOf(application),
   settle: ({ subject }) => ({ settle_order: { order: subject } }),
 };
 const REFUSALS: Record<string, Decide> = {
   review: reviewing(false),
   'review-edition': (task, { reason }) => editionChange(task.asset ?? '', editionOf(task), 'STOP_EDITION', reason),
-provision: ({ way }, { reason }) => provisionRefusal(way, reason),
-'data-application': ({ subject }, { reason }) => refusalOf(subject, reason),
+  provision: ({ way }, { reason }) => provisionRefusal(way, reason),
+  'data-application': ({ subject }, { reason }) => refusalOf(subject, reason),
   grade: refusing,
   certify: refusing,
   approve: ({ subject }, { reason }) => ({ change_listing: { listing: subject, change: 'DELIST', reason } }),
@@ -67,9 +67,9 @@ function operationsOf(table: Record<string, Decide>, tasks: Case[], answers: Ans
 
 /** One after another, so that a full page stays within the node's rate. */
 async function loadCases(tasks: Task[]): Promise<Case[]> {
-const cases: Case[] = [];
-for (const task of tasks) cases.push({ ...task, ...(await loadProvisionCase(task.kind, task.subject, task.asset)) });
-return cases;
+  const cases: Case[] = [];
+  for (const task of tasks) cases.push({ ...task, ...(await loadProvisionCase(task.kind, task.subject, task.asset)) });
+  return cases;
 }
 
 const reportField = () =>
@@ -84,7 +84,7 @@ export function bulkActions(tasks: Task[]): Action[] {
   const has = (...kinds: string[]) => tasks.some(({ kind }) => kinds.includes(kind));
   const number = count(tasks.length);
   const approval = primary(t('批量通过', 'Approve the selected'), async () => {
-const cases = await loadCases(tasks);
+    const cases = await loadCases(tasks);
     const fields: Field[] = [
       ...(has('review') ? [daysField('days', t('审查有效期', 'Reviews are valid for'), 365)] : []),
       ...(has('grade', 'review') ? [reportField()] : []),
@@ -99,14 +99,15 @@ const cases = await loadCases(tasks);
     };
   });
   const refusal = action(t('批量驳回', 'Refuse the selected'), async () => {
-const cases = await loadCases(tasks);
-return {
-    note: t(
-      `以同一理由驳回所选 ${number} 项：登记申请不予登记，审查不通过，版次予以叫停，挂牌予以摘牌。`,
-      `You refuse ${number} tasks for one reason. A registration ends, a review fails, an edition is stopped, and a listing is taken down.`,
-    ),
-    fields: [reasonField(), ...(has('grade', 'certify', 'review') ? [reportField()] : [])],
-    operations: (answers) => operationsOf(REFUSALS, cases, answers),
-  };});
+    const cases = await loadCases(tasks);
+    return {
+      note: t(
+        `以同一理由驳回所选 ${number} 项：登记申请不予登记，审查不通过，版次予以叫停，挂牌予以摘牌。`,
+        `You refuse ${number} tasks for one reason. A registration ends, a review fails, an edition is stopped, and a listing is taken down.`,
+      ),
+      fields: [reasonField(), ...(has('grade', 'certify', 'review') ? [reportField()] : [])],
+      operations: (answers) => operationsOf(REFUSALS, cases, answers),
+    };
+  });
   return tasks.every(({ kind }) => kind in REFUSALS) ? [approval, refusal] : [approval];
 }

@@ -9,7 +9,8 @@ export interface ProvisionCase {
 
 const ABOUT_APPLICATIONS = ['data-application', 'application-approved', 'application-refused'];
 
-export const isAboutProvision = (kind: string) => ['provision', 'provision-refused', 'data-shared', ...ABOUT_APPLICATIONS].includes(kind);
+export const isAboutProvision = (kind: string) =>
+  ['provision', 'provision-refused', 'data-shared', ...ABOUT_APPLICATIONS].includes(kind);
 
 export async function loadProvisionCase(kind: string, subject: string, asset = ''): Promise<ProvisionCase> {
   if (kind === 'provision') return { way: await loadWay(subject) };

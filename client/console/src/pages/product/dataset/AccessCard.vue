@@ -24,12 +24,23 @@ const actions = computed(() => {
     <h2>{{ provision.held ? t('贵方已获准使用', 'You have access') : t('免费，须经申请', 'Free, on application') }}</h2>
     <div v-if="provision.application"><ApplicationFacts :application="provision.application" /></div>
     <p v-else-if="!provision.held">
-      {{ t('请说明用途和理由。提供方须在期限内答复，驳回时须说明理由。', 'Say what you need it for. The provider must answer by a deadline, and give a reason if it refuses.') }}
+      {{
+        t(
+          '请说明用途和理由。提供方须在期限内答复，驳回时须说明理由。',
+          'Say what you need it for. The provider must answer by a deadline, and give a reason if it refuses.',
+        )
+      }}
     </p>
     <template v-if="provision.held && provision.obtainable">
-      <DownloadButton v-if="reachesSellers" :id="`${provision.asset}/${provision.edition}`" :source="sourceOf(provision)" />
+      <DownloadButton
+        v-if="reachesSellers"
+        :id="`${provision.asset}/${provision.edition}`"
+        :source="sourceOf(provision)"
+      />
       <NoForwarder v-else />
     </template>
-    <ActionButtons :actions="actions"><a v-if="!me" :href="link('join')">{{ t('了解如何加入', 'How to take part') }}</a></ActionButtons>
+    <ActionButtons :actions="actions"
+      ><a v-if="!me" :href="link('join')">{{ t('了解如何加入', 'How to take part') }}</a></ActionButtons
+    >
   </section>
 </template>

@@ -1,7 +1,18 @@
 <!-- Data without a price, as a visitor, an applicant or another office sees it. -->
 <script setup lang="ts">
 import { computed } from 'vue';
-import { date, explain, formatName, NoticeBar, sectorName, sizeText, t, text, updatesText, visible } from '../../../frame';
+import {
+  date,
+  explain,
+  formatName,
+  NoticeBar,
+  sectorName,
+  sizeText,
+  t,
+  text,
+  updatesText,
+  visible,
+} from '../../../frame';
 import InspectionCard from '../../../shared/inspection/InspectionCard.vue';
 import { linesOf, type Provision } from '../../../shared/provision/provision';
 import ProvisionFacts from '../../../shared/provision/ProvisionFacts.vue';
@@ -14,14 +25,24 @@ import ProvidedEditions from './ProvidedEditions.vue';
 const { provision } = defineProps<{ provision: Provision }>();
 const isOpen = computed(() => provision.way === 'open');
 const file = computed(() =>
-  [visible(provision.file_name) || formatName(provision.media_type), Number(provision.size) && sizeText(Number(provision.size))].filter(Boolean).join(' · '),
+  [
+    visible(provision.file_name) || formatName(provision.media_type),
+    Number(provision.size) && sizeText(Number(provision.size)),
+  ]
+    .filter(Boolean)
+    .join(' · '),
 );
 </script>
 
 <template>
   <div class="split">
     <div class="stack side">
-      <NoticeBar v-if="!provision.obtainable" kind="warn" :title="t('目前无法获取该数据', 'This data cannot be obtained now')">{{ explain(provision.state) }}</NoticeBar>
+      <NoticeBar
+        v-if="!provision.obtainable"
+        kind="warn"
+        :title="t('目前无法获取该数据', 'This data cannot be obtained now')"
+        >{{ explain(provision.state) }}</NoticeBar
+      >
       <AccessCard v-if="!isOpen" :provision="provision" />
       <template v-else-if="provision.obtainable">
         <OpenCard :provision="provision" />
@@ -50,7 +71,10 @@ const file = computed(() =>
       </section>
       <FirstRows v-if="provision.obtainable && provision.edition_path" :path="provision.edition_path" />
       <InspectionCard v-if="provision.inspections" :inspections="provision.inspections" is-provided />
-      <ProvidedEditions v-if="provision.obtainable && provision.edition > 1 && (isOpen || provision.grant)" :provision="provision" />
+      <ProvidedEditions
+        v-if="provision.obtainable && provision.edition > 1 && (isOpen || provision.grant)"
+        :provision="provision"
+      />
     </div>
   </div>
 </template>

@@ -13,7 +13,9 @@ defineProps<{ provision: Provision }>();
 <template>
   <EditionList v-slot="{ edition }" :asset="provision.asset" :owners="[]">
     <template v-if="reachesSellers && edition.state === 'OK' && !edition.replaced_by">
-      <a v-if="provision.way === 'open'" class="button" :href="editionPath(provision, edition)" download>{{ t('下载', 'Download') }}</a>
+      <a v-if="provision.way === 'open'" class="button" :href="editionPath(provision, edition)" download>{{
+        t('下载', 'Download')
+      }}</a>
       <DownloadButton v-else :id="`${provision.asset}/${edition.number}`" :source="sourceOf(provision, edition)" />
     </template>
   </EditionList>

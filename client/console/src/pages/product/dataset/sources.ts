@@ -4,7 +4,10 @@ import type { NamedSource } from '../../../shared/downloads/arrival';
 import type { Provision } from '../../../shared/provision/provision';
 
 /** For a recipient. Without an edition, it is the newest. */
-export const sourceOf = ({ provider, asset, grant, content, edition, file_name }: Provision, named?: api.Edition): NamedSource => ({
+export const sourceOf = (
+  { provider, asset, grant, content, edition, file_name }: Provision,
+  named?: api.Edition,
+): NamedSource => ({
   seller: provider,
   asset,
   grant,

@@ -10,20 +10,45 @@ import { contentOperation } from '../../../shared/registration/registration';
 export function provisionForm({ code, asset, dataset: { dataset } }: api.Asset, before?: ProvisionTerms): Form {
   const inspected = new ChosenFile({
     isDeclared: () => asset.source_class === 'PERSONAL_DATA',
-    advice: () => t('请从文件中删除这些内容，或在下方说明其为何不属于个人信息。', 'Remove them from the file, or explain below why they are not personal.'),
+    advice: () =>
+      t(
+        '请从文件中删除这些内容，或在下方说明其为何不属于个人信息。',
+        'Remove them from the file, or explain below why they are not personal.',
+      ),
   });
-  const content: Field = { name: 'content', kind: 'file', label: t('数据文件', 'Data file'), chosen: ({ name }, answers) => (answers.file = name) };
-  const name: Field = { name: 'file', wide: true, label: t('下载时的文件名', 'Name of the download'), initial: before?.file ?? dataset.identifier.split('/').pop() };
+  const content: Field = {
+    name: 'content',
+    kind: 'file',
+    label: t('数据文件', 'Data file'),
+    chosen: ({ name }, answers) => (answers.file = name),
+  };
+  const name: Field = {
+    name: 'file',
+    wide: true,
+    label: t('下载时的文件名', 'Name of the download'),
+    initial: before?.file ?? dataset.identifier.split('/').pop(),
+  };
   return {
-    note: before && t('变更提供方式或新增共享对象，须经主管部门重新批准。', 'Another way or a further office needs the authority’s approval again.'),
-    fields: [...(asset.content ? [] : [inspected.attach(content)]), ...provisionFields(before, dataset.access === 'PUBLIC'), name],
+    note:
+      before &&
+      t(
+        '变更提供方式或新增共享对象，须经主管部门重新批准。',
+        'Another way or a further office needs the authority’s approval again.',
+      ),
+    fields: [
+      ...(asset.content ? [] : [inspected.attach(content)]),
+      ...provisionFields(before, dataset.access === 'PUBLIC'),
+      name,
+    ],
     signers: () => asset.owners.map(({ organisation }) => organisation),
     prepare: (answers) => inspected.requireExplained(answers),
     operations(answers) {
       const terms = termsIn(answers, answers.file);
       if (terms.way === 'shared') terms.offices?.unshift(...(before?.offices ?? []));
       return [
-        ...(asset.content ? [] : [contentOperation(code, asset, answers.content), ...inspected.operations(code, answers)]),
+        ...(asset.content
+          ? []
+          : [contentOperation(code, asset, answers.content), ...inspected.operations(code, answers)]),
         provisionOperation(code, terms),
       ];
     },
@@ -34,7 +59,10 @@ export const withdrawDataset = (statement: string) =>
   action(t('停止提供', 'Withdraw the dataset'), () =>
     withReason(
       (reason) => ({ end_statement: { statement, reason } }),
-      t('所有下载立即停止，已下载的副本无法收回。再次提供须重新经主管部门批准。', 'All downloads stop at once, but copies cannot be called back. Providing it again needs a new approval.'),
+      t(
+        '所有下载立即停止，已下载的副本无法收回。再次提供须重新经主管部门批准。',
+        'All downloads stop at once, but copies cannot be called back. Providing it again needs a new approval.',
+      ),
     ),
   );
 

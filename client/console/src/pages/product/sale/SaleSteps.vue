@@ -6,7 +6,7 @@ import {
   duration,
   explain,
   FormLinks,
-hasRules6,
+  hasRules6,
   link,
   may,
   money,
@@ -17,7 +17,7 @@ hasRules6,
   StoryLine,
   t,
   text,
-visible,
+  visible,
 } from '../../../frame';
 import { withoutJargon } from '../../../frame/prose';
 import CopyNotice from '../../../shared/assets/CopyNotice.vue';
@@ -32,7 +32,7 @@ import {
   endedListingText,
   isMyTurn,
   isPartOfListing,
-isPartOfProvision,
+  isPartOfProvision,
   isPlain,
   saleState,
   stepTitle,
@@ -50,14 +50,20 @@ const plan = computed(() => progress.plan);
 const state = computed(() => saleState(way.value));
 const undeliverable = computed(() => way.value.steps.find((one) => one.step === 'serve' && one.state === 'blocked'));
 const provisionMoves = computed(() => {
-const { code, provision, owners, listing } = way.value;
-if (!hasRules6() || !owners.includes(myId())) return [];
-const open = () => provisionForm(progress.entry, provision);
-if (provision) return [action(t('修改条件', 'Change the terms'), open), editDescription(code), withdrawDataset(provision.statement)];
-return listing || plan.value ? [] : [action(t('开放或共享', 'Provide it without a price'), open)];
+  const { code, provision, owners, listing } = way.value;
+  if (!hasRules6() || !owners.includes(myId())) return [];
+  const open = () => provisionForm(progress.entry, provision);
+  if (provision)
+    return [
+      action(t('修改条件', 'Change the terms'), open),
+      editDescription(code),
+      withdrawDataset(provision.statement),
+    ];
+  return listing || plan.value ? [] : [action(t('开放或共享', 'Provide it without a price'), open)];
 });
 const moves = computed(() => [...listingMoves(progress), ...urgingMoves(progress), ...provisionMoves.value]);
-const refusalReason = ({ refusal }: Step) => refusal?.code === 'PROVISION_REFUSED' && visible(refusal.facts?.find(({ name }) => name === 'reason')?.value ?? '');
+const refusalReason = ({ refusal }: Step) =>
+  refusal?.code === 'PROVISION_REFUSED' && visible(refusal.facts?.find(({ name }) => name === 'reason')?.value ?? '');
 /** The long form, with a split and an end of the seller's own choice. */
 const ownListing = computed(() => {
   if (way.value.on_sale)
@@ -78,7 +84,11 @@ function sentenceOf(step: Step): string {
       '审核已通过。签署后由交易中心核准，即可开始销售。',
       'The review is over. Sign, and the sale begins once the exchange approves.',
     );
-if (isPartOfProvision(way.value, step) && isMyTurn(step)) return t('请签署确认按原样提供该文件，经主管部门批准后即可获取。', 'Sign that the file is provided as it is. It can be obtained once the authority approves.');
+  if (isPartOfProvision(way.value, step) && isMyTurn(step))
+    return t(
+      '请签署确认按原样提供该文件，经主管部门批准后即可获取。',
+      'Sign that the file is provided as it is. It can be obtained once the authority approves.',
+    );
   const from = dateTime(step.not_before_ms);
   const wait = step.state === 'waiting' ? t(`自 ${from} 起可以办理。`, ` This can happen from ${from}.`) : '';
   return withoutJargon(text(step.sentence)) + wait;
@@ -101,11 +111,13 @@ const beats = computed(() =>
       <a v-if="state.name === 'on-sale'" :href="link('product', way.listing)">{{
         t('查看商品页、调整价格或更新文件', 'See the offer, change its price or update its file')
       }}</a>
-<a v-if="state.name === 'provided'" :href="link('product', way.code, { tab: 'dataset' })">{{ t('查看数据页面', 'See the dataset’s page') }}</a>
+      <a v-if="state.name === 'provided'" :href="link('product', way.code, { tab: 'dataset' })">{{
+        t('查看数据页面', 'See the dataset’s page')
+      }}</a>
       <div v-for="(step, index) in state.steps" :key="index">
         <p>
           {{ sentenceOf(step) }}
-<q v-if="refusalReason(step)" translate="no">{{ refusalReason(step) }}</q>
+          <q v-if="refusalReason(step)" translate="no">{{ refusalReason(step) }}</q>
           <PartyName v-if="state.name === 'review' && step.by.length === 1" :id="step.by[0]" />
         </p>
         <FormLinks v-if="step.step === 'statement'" :would-pass="step.refusal?.would_pass ?? []" />
@@ -129,7 +141,7 @@ const beats = computed(() =>
         t('查看上一次挂牌为何结束', 'See why the last listing ended')
       }}</a>
     </p>
-<dl v-if="way.provision" class="facts"><ProvisionFacts :of="way.provision" /></dl>
+    <dl v-if="way.provision" class="facts"><ProvisionFacts :of="way.provision" /></dl>
     <template v-else-if="plan">
       <dl class="facts" data-test="terms">
         <dt>{{ t('价格', 'Price') }}</dt>

@@ -31,7 +31,10 @@ if (handover) void attempt(() => handOver(code, handover));
 // Only this tab reads at every block, and the other tabs must not contradict it.
 watch(
   way,
-  (now, before) => before && (now?.listing !== before.listing || now?.on_sale !== before.on_sale || now?.obtainable !== before.obtainable) && revision.value++,
+  (now, before) =>
+    before &&
+    (now?.listing !== before.listing || now?.on_sale !== before.on_sale || now?.obtainable !== before.obtainable) &&
+    revision.value++,
 );
 </script>
 
@@ -40,8 +43,12 @@ watch(
     <div v-if="progress.data && way" class="split">
       <div class="stack">
         <FileRequests :asset="code" /><SaleSteps :progress="progress.data" />
-<ProviderDesk v-if="way.provision && way.owners.includes(myId())" :entry="progress.data.entry" :takes-applications="way.provision.way !== 'open'" />
-<HolderList v-else-if="hasRules6() && way.owners.includes(myId())" :code="code" />
+        <ProviderDesk
+          v-if="way.provision && way.owners.includes(myId())"
+          :entry="progress.data.entry"
+          :takes-applications="way.provision.way !== 'open'"
+        />
+        <HolderList v-else-if="hasRules6() && way.owners.includes(myId())" :code="code" />
         <AssetInspection v-if="isSeller || way.owners.includes(myId())" :code="code" :asset="way.asset" />
       </div>
       <div v-if="hasServices && content" class="stack">

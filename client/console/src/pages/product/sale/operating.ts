@@ -89,9 +89,7 @@ export const addFile = ({ code, asset }: Asset) =>
   primary(t('补充数据文件', 'Add the data file'), () => ({
     fields: [{ name: 'content', kind: 'file', label: t('数据文件', 'Data file') }],
     signers: () => asset.owners.map((owner) => owner.organisation),
-    operations: ({ content }) => [
-      contentOperation(code, asset, content),
-    ],
+    operations: ({ content }) => [contentOperation(code, asset, content)],
   }));
 
 /** Each other owner gets what the grant promises, rounded up, and the operator gets the rest. */

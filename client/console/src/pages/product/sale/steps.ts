@@ -81,10 +81,11 @@ export function stepActions(progress: Progress, step: Step): Action[] {
     return grantActions(progress);
   if (!isMyTurn(step) && !lacksOnlyStatements(progress, step)) return [];
   if (reviewed) return [review(entry.code, reviewed.kind, reviewed.sector)];
-if (isPartOfProvision(progress.way, step)) return [primary(t('签署提供', 'Sign to provide it'), () => ({ operations: () => preparationOf(progress.way) }))];
+  if (isPartOfProvision(progress.way, step))
+    return [primary(t('签署提供', 'Sign to provide it'), () => ({ operations: () => preparationOf(progress.way) }))];
   switch (step.step) {
-case 'channel':
-return progress.way.provision ? decideProvision(progress.way) : [];
+    case 'channel':
+      return progress.way.provision ? decideProvision(progress.way) : [];
     case 'grade':
       return [grade(entry.code, entry.asset.level)];
     case 'certify':

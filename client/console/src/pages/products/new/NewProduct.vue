@@ -21,11 +21,17 @@ const stages = () => [
     t('填表并签署', 'Fill in the form, and sign'),
     t('主管部门随即开始审核，通常需要数日。', 'The offices then review it, which usually takes days.'),
   ],
-...(provides ? provisionStages() : saleStages()),
+  ...(provides ? provisionStages() : saleStages()),
 ];
 const provisionStages = () => [
-[t('签署提供', 'Sign once more'), t('确权发证后，确认按原样提供该文件。', 'After the certificate, you confirm that the file is provided as it is.')],
-[t('开始提供', 'It is provided'), t('主管部门批准后，即可下载或申请。', 'People can download it, or apply for it, once the authority has approved.')],
+  [
+    t('签署提供', 'Sign once more'),
+    t('确权发证后，确认按原样提供该文件。', 'After the certificate, you confirm that the file is provided as it is.'),
+  ],
+  [
+    t('开始提供', 'It is provided'),
+    t('主管部门批准后，即可下载或申请。', 'People can download it, or apply for it, once the authority has approved.'),
+  ],
 ];
 const saleStages = () => [
   [
@@ -46,7 +52,7 @@ const saleStages = () => [
       <div class="stack">
         <NodeNotice v-if="hasServices && !canDeliver" />
         <ProvisionForm v-if="provides" v-bind="seller.data" />
-<SaleForm v-else v-bind="seller.data" />
+        <SaleForm v-else v-bind="seller.data" />
       </div>
       <section class="card">
         <h2>{{ provides ? t('提供流程', 'How providing works') : t('出售流程', 'How selling works') }}</h2>
@@ -56,8 +62,10 @@ const saleStages = () => [
             <p class="muted">{{ detail }}</p>
           </li>
         </ol>
-        <a v-if="provides" :href="link('products', 'provide-table')">{{ t('用表格批量提供', 'Provide many from a spreadsheet') }}</a>
-<a v-else :href="link('products', 'import')">{{ t('用表格批量登记', 'Register many from a spreadsheet') }}</a>
+        <a v-if="provides" :href="link('products', 'provide-table')">{{
+          t('用表格批量提供', 'Provide many from a spreadsheet')
+        }}</a>
+        <a v-else :href="link('products', 'import')">{{ t('用表格批量登记', 'Register many from a spreadsheet') }}</a>
       </section>
     </div>
   </LoadState>

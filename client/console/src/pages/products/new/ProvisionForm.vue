@@ -6,7 +6,13 @@ import ActionForm from '../../../shared/forms/ActionForm.vue';
 import type { Answers, Field, Form } from '../../../shared/forms/form';
 import { provisionFields, provisionOperation, termsIn } from '../../../shared/provision/provision';
 import { makeSuggester } from '../../../shared/registration/description';
-import { makeChosenFile, prepareRegistration, registration, registrationFields, type Registrant } from '../../../shared/registration/registration';
+import {
+  makeChosenFile,
+  prepareRegistration,
+  registration,
+  registrationFields,
+  type Registrant,
+} from '../../../shared/registration/registration';
 import { leaveHandover } from '../../../shared/selling/handover';
 import { checkRoom, quotaText } from '../../../shared/selling/host';
 import { requireNewIdentifier } from './identifier';
@@ -23,7 +29,8 @@ const registered = shallowRef<string>();
 const shelf = useLoad(() => loadChosenShelf(live.value));
 let delivery: Awaited<ReturnType<typeof loadDeliveryOperations>>;
 
-const register = (answers: Answers) => registration(registrant, { ...answers, access: answers.way === 'open' ? 'PUBLIC' : 'RESTRICTED_PUBLIC' });
+const register = (answers: Answers) =>
+  registration(registrant, { ...answers, access: answers.way === 'open' ? 'PUBLIC' : 'RESTRICTED_PUBLIC' });
 
 function fields(): Field[] {
   const changes: Record<string, Partial<Field>> = {
@@ -71,7 +78,9 @@ function finish({ subject }: { subject: string }, { content }: Answers) {
 <template>
   <section class="card">
     <ActionForm :form="form()" @file="takeFile" @sent="finish">
-      <template #host><p v-if="shelf.data" class="desk-hint">{{ quotaText(shelf.data) }}</p></template>
+      <template #host
+        ><p v-if="shelf.data" class="desk-hint">{{ quotaText(shelf.data) }}</p></template
+      >
     </ActionForm>
   </section>
   <RegisteredNotice v-if="registered" :key="registered" :code="registered" />

@@ -19,4 +19,3 @@ export async function requireNewIdentifier(registration: wire.Operation, registe
       ),
     );
 }
-

@@ -29,7 +29,8 @@ export async function loadOutlets(): Promise<Outlets> {
 /** Only the form for data without a price asks for a way. */
 const isProvided = (answers: Answers) => 'way' in answers;
 /** Personal data is processed first, and so is public data that is sold, so another file is delivered. */
-const mayBeHosted = (answers: Answers) => answers.source_class !== 'PERSONAL_DATA' && (answers.source_class !== 'PUBLIC_DATA' || isProvided(answers));
+const mayBeHosted = (answers: Answers) =>
+  answers.source_class !== 'PERSONAL_DATA' && (answers.source_class !== 'PUBLIC_DATA' || isProvided(answers));
 
 export const hostIn = (answers: Answers = {}) =>
   answers.host && answers.host !== NO_HOST && mayBeHosted(answers) ? answers.host : undefined;

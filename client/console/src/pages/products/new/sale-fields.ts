@@ -93,7 +93,7 @@ export function saleFields(
       asked: (answers: Answers) => isForSale(answers) && (field.asked?.(answers) ?? true),
     })),
   ];
-return withFolding(fields);
+  return withFolding(fields);
 }
 
 export function withFolding(fields: Field[]): Field[] {

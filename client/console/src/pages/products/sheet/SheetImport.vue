@@ -23,7 +23,10 @@ const open = (file: File, encoding?: string) =>
     if (chosen.value >= read.sheets.length) chosen.value = 0;
     opened.value = { file, ...read };
   });
-const headings = () => [...FIELDS.map(fieldLabel), ...(provides ? Object.values(PROVISION_HEADINGS).map(([zh, en]) => t(zh, en)) : [])];
+const headings = () => [
+  ...FIELDS.map(fieldLabel),
+  ...(provides ? Object.values(PROVISION_HEADINGS).map(([zh, en]) => t(zh, en)) : []),
+];
 const saveTemplate = () => download('datasets.csv', `\ufeff${headings().join(',')}\r\n`, 'text/csv');
 </script>
 
@@ -74,7 +77,8 @@ const saveTemplate = () => download('datasets.csv', `\ufeff${headings().join(','
       <!-- A corrected file with the same headings keeps the reader's choices. -->
       <SheetPlan
         :key="table.headings.join()"
-        :table="table" :provides="provides"
+        :table="table"
+        :provides="provides"
         :registrant="registrant"
         :organisations="organisations.data ?? []"
       />

@@ -15,7 +15,7 @@ import SheetProvision from './SheetProvision.vue';
 import SheetResults from './SheetResults.vue';
 
 const { table, registrant, organisations, provides } = defineProps<{
-provides: boolean;
+  provides: boolean;
   table: Table;
   registrant: Registrant;
   organisations: { id: string; organisation: { name: Text } }[];
@@ -24,14 +24,20 @@ const sectors = registrant.sectors.map(({ key, record }) => ({ code: key.split('
 const ownName = registrant.name.zh || registrant.name.en || myId();
 const plan = reactive<Plan>({
   columns: guessColumns(table.headings, table.rows),
-  defaults: { publisher: ownName, sector: '', access: '', level: 'GENERAL', source_class: provides && registrant.kind === 'GOVERNMENT_BODY' ? 'PUBLIC_DATA' : '' },
+  defaults: {
+    publisher: ownName,
+    sector: '',
+    access: '',
+    level: 'GENERAL',
+    source_class: provides && registrant.kind === 'GOVERNMENT_BODY' ? 'PUBLIC_DATA' : '',
+  },
   owners: new Map([[ownName, myId()]]),
   catalogue: myId().toLowerCase(),
   region: registrant.region,
   hash: contentHash(status.value),
   hasDetails: (status.value?.rules ?? 1) > 1,
   readSector: oneOf(sectors.map(({ code, zh, en }) => [code, [zh, en]])),
-readWay: provides ? readWay : undefined,
+  readWay: provides ? readWay : undefined,
 });
 if (provides && wayColumn(table) >= 0) plan.columns.access = wayColumn(table);
 keepTyped(
@@ -42,7 +48,10 @@ const busy = ref(false);
 const fields = FIELDS.filter((field) => plan.hasDetails || !['description', 'download', 'theme'].includes(field));
 const laterColumns = provides ? Object.values(provisionColumns(table)) : [];
 const unused = computed(() =>
-  table.headings.filter((heading, index) => heading && !laterColumns.includes(index) && !fields.some((field) => plan.columns[field] === index)),
+  table.headings.filter(
+    (heading, index) =>
+      heading && !laterColumns.includes(index) && !fields.some((field) => plan.columns[field] === index),
+  ),
 );
 const choices = computed(() => ({
   sector: sectors.map((sector) => ({ value: sector.code, label: text(sector) })),
@@ -61,7 +70,9 @@ for (const [id, { zh, en }] of names.value) {
   for (const name of new Set([zh, en].map(folded).filter(Boolean)))
     suggestions.set(name, suggestions.has(name) ? '' : id);
 }
-const findOffice = (name: string) => suggestions.get(folded(name)) ?? organisations.find(({ id }) => [folded(name), `x${folded(name)}`].includes(folded(id)))?.id;
+const findOffice = (name: string) =>
+  suggestions.get(folded(name)) ??
+  organisations.find(({ id }) => [folded(name), `x${folded(name)}`].includes(folded(id)))?.id;
 watchEffect(() =>
   publishers.value.forEach(
     (name) => plan.owners.has(name) || plan.owners.set(name, suggestions.get(folded(name)) ?? ''),
@@ -140,7 +151,13 @@ watchEffect(() =>
         </button>
       </p>
     </fieldset>
-    <SheetResults v-slot="{ registered }" :table="table" :plan="plan" :provides="provides" @busy="busy = $event"><SheetProvision v-if="provides && registered.length && !busy" :table="table" :entries="registered" :find-office="findOffice" /></SheetResults>
+    <SheetResults v-slot="{ registered }" :table="table" :plan="plan" :provides="provides" @busy="busy = $event"
+      ><SheetProvision
+        v-if="provides && registered.length && !busy"
+        :table="table"
+        :entries="registered"
+        :find-office="findOffice"
+    /></SheetResults>
   </div>
 </template>
 

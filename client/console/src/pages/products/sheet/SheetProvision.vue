@@ -1,7 +1,19 @@
 <!-- The last step of a spreadsheet whose rows are provided: their files are checked, signed for and uploaded. -->
 <script setup lang="ts">
 import { computed, reactive, ref, shallowReactive, shallowRef, watch } from 'vue';
-import { count, errorText, FileDrop, link, NoticeBar, partyName, t, transact, useAttempt, useLoad, visible } from '../../../frame';
+import {
+  count,
+  errorText,
+  FileDrop,
+  link,
+  NoticeBar,
+  partyName,
+  t,
+  transact,
+  useAttempt,
+  useLoad,
+  visible,
+} from '../../../frame';
 import SomeOf from '../../../shared/lists/SomeOf.vue';
 import { wayName } from '../../../shared/provision/provision';
 import { findKeeper, loadArrangement } from '../../../shared/selling/delivery';
@@ -13,7 +25,11 @@ import type { Entry } from './entries';
 import { planRow, PROVISION_HEADINGS, provisionColumns, type ProvidedRow, type Supplies } from './provided-rows';
 
 const ROUND_DATASETS = 50;
-const { table, entries, findOffice } = defineProps<{ table: Table; entries: Entry[]; findOffice: Supplies['findOffice'] }>();
+const { table, entries, findOffice } = defineProps<{
+  table: Table;
+  entries: Entry[];
+  findOffice: Supplies['findOffice'];
+}>();
 const columns = reactive(provisionColumns(table));
 const outlets = useLoad(loadOutlets);
 const chosenHost = ref<string>();
@@ -31,9 +47,17 @@ const mistakesFirst = computed(() => [...rows.value].sort((a, b) => Number(!a.mi
 
 async function check() {
   rows.value = [];
-  const supplies = { table, columns, findOffice, files: files.value, host: host.value, hosted: (await loadArrangement()).hosted };
+  const supplies = {
+    table,
+    columns,
+    findOffice,
+    files: files.value,
+    host: host.value,
+    hosted: (await loadArrangement()).hosted,
+  };
   const planned: ProvidedRow[] = [];
-  for (const entry of entries) progress.value = planned.push(shallowReactive(await planRow(entry, supplies))) / entries.length;
+  for (const entry of entries)
+    progress.value = planned.push(shallowReactive(await planRow(entry, supplies))) / entries.length;
   rows.value = planned;
 }
 watch([files, columns, host], () => files.value.length && attempt(check));
@@ -43,7 +67,11 @@ async function upload(round: ProvidedRow[]) {
   for (const row of round) {
     const keeper = await findKeeper(row.entry.asset ?? '', arrangement);
     if (keeper && row.parcel) await storeFile(keeper, row.parcel).catch((error) => (row.mistake = errorText(error)));
-    else row.mistake = t('已签署，但此处无法存放文件。请在该数据的页面安排交付。', 'It is signed, but nothing here can keep its file. Arrange the delivery on its page.');
+    else
+      row.mistake = t(
+        '已签署，但此处无法存放文件。请在该数据的页面安排交付。',
+        'It is signed, but nothing here can keep its file. Arrange the delivery on its page.',
+      );
     row.isStored = !row.mistake;
     progress.value = 1 - ready.value.length / rows.value.length;
   }
@@ -65,33 +93,54 @@ async function provide() {
   <fieldset class="card stack" :disabled="busy" data-test="provision">
     <h2>{{ t('4. 提供文件', '4. Provide the files') }}</h2>
     <div class="desk-form">
-      <label v-for="([zh, en], column) in PROVISION_HEADINGS" :key="column">{{ t(zh, en) }}
+      <label v-for="([zh, en], column) in PROVISION_HEADINGS" :key="column"
+        >{{ t(zh, en) }}
         <select v-model="columns[column]" class="input">
           <option :value="-1">–</option>
-          <option v-for="(heading, index) in table.headings" :key="index" :value="index" translate="no">{{ heading || index + 1 }}</option>
+          <option v-for="(heading, index) in table.headings" :key="index" :value="index" translate="no">
+            {{ heading || index + 1 }}
+          </option>
         </select>
       </label>
-      <label v-if="outlets.data?.hosts.length" class="wide">{{ t('代存方', 'Host') }}
+      <label v-if="outlets.data?.hosts.length" class="wide"
+        >{{ t('代存方', 'Host') }}
         <select v-model="host" class="input">
-          <option v-for="{ organisation } in outlets.data.hosts" :key="organisation" :value="organisation">{{ partyName(organisation) }}</option>
+          <option v-for="{ organisation } in outlets.data.hosts" :key="organisation" :value="organisation">
+            {{ partyName(organisation) }}
+          </option>
           <option value="">{{ t('不代存，自行交付', 'None: we deliver it ourselves') }}</option>
         </select>
         <small v-if="host" class="muted">{{ hostReadsText() }}</small>
       </label>
     </div>
-    <FileDrop v-if="outlets.data" multiple :label="t('选择表中列出的全部文件', 'Choose all files that the rows name')" @files="files = [...$event, ...files]" />
+    <FileDrop
+      v-if="outlets.data"
+      multiple
+      :label="t('选择表中列出的全部文件', 'Choose all files that the rows name')"
+      @files="files = [...$event, ...files]"
+    />
     <progress v-if="busy" :value="progress" :aria-label="t('进度', 'Progress')" />
-    <button v-else-if="ready.length" class="button primary" @click="attempt(provide)">{{ t(`签署并上传 ${count(ready.length)} 项`, `Sign and upload ${count(ready.length)}`) }}</button>
+    <button v-else-if="ready.length" class="button primary" @click="attempt(provide)">
+      {{ t(`签署并上传 ${count(ready.length)} 项`, `Sign and upload ${count(ready.length)}`) }}
+    </button>
     <NoticeBar v-if="failure || outlets.error" kind="bad" :title="failure || errorText(outlets.error)" />
-    <NoticeBar v-if="stored && !busy" kind="good" :title="t(`已上传 ${count(stored)} 个文件`, `Files uploaded: ${count(stored)}`)">
-      <a :href="link('products', 'provided')">{{ t('审核通过后，在“开放与共享”中批量签署', 'After the review, sign for all of them under Provided data') }}</a>
+    <NoticeBar
+      v-if="stored && !busy"
+      kind="good"
+      :title="t(`已上传 ${count(stored)} 个文件`, `Files uploaded: ${count(stored)}`)"
+    >
+      <a :href="link('products', 'provided')">{{
+        t('审核通过后，在“开放与共享”中批量签署', 'After the review, sign for all of them under Provided data')
+      }}</a>
     </NoticeBar>
     <SomeOf v-if="rows.length" v-slot="{ shown }" :items="mistakesFirst">
       <table class="table">
         <tbody>
           <tr v-for="{ entry, way, mistake, isStored } in shown" :key="entry.number">
             <td>{{ entry.number }}</td>
-            <td><a :href="link('product', entry.asset)" translate="no">{{ visible(entry.title) }}</a></td>
+            <td>
+              <a :href="link('product', entry.asset)" translate="no">{{ visible(entry.title) }}</a>
+            </td>
             <td>
               <span v-if="mistake" class="desk-mistake">{{ mistake }}</span>
               <span v-else-if="way" class="badge" :class="{ good: isStored }">{{ wayName(way) }}</span>

@@ -168,7 +168,7 @@ async function saveReport() {
       </button>
     </template>
   </section>
-<slot :registered="entries.filter(({ asset }) => asset)" />
+  <slot :registered="entries.filter(({ asset }) => asset)" />
 </template>
 
 <style scoped>

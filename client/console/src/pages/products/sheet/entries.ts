@@ -197,8 +197,9 @@ function datasetOf(row: RowReader, headings: string[], dates: DateReader[]): wir
     title: bilingual(title, row.line('title_en')),
     description: digestOf(row.plan.hash, canonical(headings, row.row.cells)),
     publisher,
-    access: row.required('access', (cell) =>
-      row.plan.readWay?.(cell) ?? readAccess(cell, ownHeading(headings[row.plan.columns.access] ?? '')),
+    access: row.required(
+      'access',
+      (cell) => row.plan.readWay?.(cell) ?? readAccess(cell, ownHeading(headings[row.plan.columns.access] ?? '')),
     ) as wire.Dataset['access'],
     license: row.line('licence'),
     media_type: row.files.map(({ media_type }) => media_type).find(Boolean) ?? 'application/octet-stream',

@@ -25,10 +25,11 @@ type Column = keyof typeof PROVISION_HEADINGS;
 
 /** 共享 is sharing within government, so such a row must not reach the shop. */
 export const readWay = oneOf([
-['NON_PUBLIC', ['shared', 'share', '共享', '无条件共享', '有条件共享']],
-['RESTRICTED_PUBLIC', ['application', 'on application', 'on-application', 'conditional']],
+  ['NON_PUBLIC', ['shared', 'share', '共享', '无条件共享', '有条件共享']],
+  ['RESTRICTED_PUBLIC', ['application', 'on application', 'on-application', 'conditional']],
 ]);
-export const wayColumn = ({ headings }: Table) => headings.findIndex((heading) => ['opening', 'way', '提供方式'].includes(folded(heading)));
+export const wayColumn = ({ headings }: Table) =>
+  headings.findIndex((heading) => ['opening', 'way', '提供方式'].includes(folded(heading)));
 
 export interface Supplies {
   table: Table;
@@ -49,8 +50,11 @@ export interface ProvidedRow {
 }
 
 export function provisionColumns({ headings }: Table): Supplies['columns'] {
-  const find = (names: string[]) => names.map((name) => headings.map(folded).indexOf(folded(name))).find((at) => at >= 0) ?? -1;
-  return Object.fromEntries(Object.entries(PROVISION_HEADINGS).map(([column, names]) => [column, find(names)])) as Supplies['columns'];
+  const find = (names: string[]) =>
+    names.map((name) => headings.map(folded).indexOf(folded(name))).find((at) => at >= 0) ?? -1;
+  return Object.fromEntries(
+    Object.entries(PROVISION_HEADINGS).map(([column, names]) => [column, find(names)]),
+  ) as Supplies['columns'];
 }
 
 function refuse(zh: string, en: string): never {
@@ -64,8 +68,13 @@ const baseName = (path = '') => (path.split(/[/\\]/).pop() ?? '').normalize('NFC
 function findFile(name: string, { table, columns, files }: Supplies): File {
   if (!name) refuse('该行未填写文件名。', 'The row names no file.');
   if (table.rows.filter(({ cells }) => baseName(cells[columns.file]) === name).length > 1)
-    refuse(`多行使用了文件名“${name}”，请改为不同的名称。`, `Several rows name a file “${name}”. Give each its own name.`);
-  const file = files.find((one) => baseName(one.name) === name) ?? refuse(`所选文件中没有“${name}”。`, `“${name}” is not among the chosen files.`);
+    refuse(
+      `多行使用了文件名“${name}”，请改为不同的名称。`,
+      `Several rows name a file “${name}”. Give each its own name.`,
+    );
+  const file =
+    files.find((one) => baseName(one.name) === name) ??
+    refuse(`所选文件中没有“${name}”。`, `“${name}” is not among the chosen files.`);
   return file.size ? file : refuse('文件为空。', 'This file is empty.');
 }
 
@@ -78,11 +87,12 @@ function termsOf({ number, operation }: Entry, { table, columns, findOffice }: S
   const access = operation.register_asset?.dataset?.access;
   if (access === 'PUBLIC') return { ...stated, way: 'open' };
   if (access === 'RESTRICTED_PUBLIC') return { ...stated, way: 'application', conditions };
-if (cells.some((one) => /^不予?共享$/.test(one))) refuse('该数据不予共享。', 'The row says that it is not shared.');
+  if (cells.some((one) => /^不予?共享$/.test(one))) refuse('该数据不予共享。', 'The row says that it is not shared.');
   const offices = linesOf(cell('offices').replace(/[,;，；、]/g, '\n')).map(
     (name) => findOffice(name) || refuse(`无法确定“${name}”是哪个机构。`, `“${name}” does not name one organisation.`),
   );
-  if (!offices.length) refuse('该数据不予开放，且未填写共享对象。', 'It is not public, and names no office to share with.');
+  if (!offices.length)
+    refuse('该数据不予开放，且未填写共享对象。', 'It is not public, and names no office to share with.');
   return { ...stated, way: 'shared', offices };
 }
 
@@ -95,20 +105,30 @@ async function fingerprintOf(file: File): Promise<string> {
 async function inspectionOf({ asset, content, file }: Parcel): Promise<wire.Operation[]> {
   const result = await inspect(file);
   const findings = findingsOf(result).map(findingText).join(t('', ' '));
-  if (findings) refuse(`${findings}请删除这些内容，或在该数据的页面单独提供并说明。`, `${findings} Remove them, or provide it on its own page, where you can explain them.`);
+  if (findings)
+    refuse(
+      `${findings}请删除这些内容，或在该数据的页面单独提供并说明。`,
+      `${findings} Remove them, or provide it on its own page, where you can explain them.`,
+    );
   return result.inspected ? [inspectionOperation(asset, content, result, {})] : [];
 }
 
 async function planOrRefuse(entry: Entry, supplies: Supplies): Promise<ProvidedRow> {
   const { code, asset, provision } = await get<api.Asset>(`/v1/assets/${entry.asset}`);
   if (asset.source_class === 'PERSONAL_DATA' || asset.owners.some(({ organisation }) => organisation !== myId()))
-    refuse('个人数据和有其他所有权人的数据，须在其页面单独提供。', 'Personal data, and data with other owners, is provided on its own page.');
+    refuse(
+      '个人数据和有其他所有权人的数据，须在其页面单独提供。',
+      'Personal data, and data with other owners, is provided on its own page.',
+    );
   const terms = termsOf(entry, supplies);
   const file = findFile(terms.file, supplies);
   const parcel = { asset: code, content: await fingerprintOf(file), file };
   if (asset.content && asset.content !== parcel.content) throw new Error(wrongFileText());
   if (provision && provision.way !== terms.way)
-    refuse('该数据已按其他方式提供，请在其页面变更。', 'It is already provided in another way. Change that on its own page.');
+    refuse(
+      '该数据已按其他方式提供，请在其页面变更。',
+      'It is already provided in another way. Change that on its own page.',
+    );
   const { host, hosted } = supplies;
   const operations = [
     ...(asset.content ? [] : [contentOperation(code, asset, parcel.content)]),
