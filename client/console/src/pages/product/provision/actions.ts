@@ -10,6 +10,7 @@ import { contentOperation } from '../../../shared/registration/registration';
 export function provisionForm({ code, asset, dataset: { dataset } }: api.Asset, before?: ProvisionTerms): Form {
   const inspected = new ChosenFile({
     isDeclared: () => asset.source_class === 'PERSONAL_DATA',
+    isPersonal: () => asset.source_class === 'PERSONAL_DATA',
     advice: () =>
       t(
         '请从文件中删除这些内容，或在下方说明其为何不属于个人信息。',
