@@ -17,6 +17,7 @@ const INVENTORY = fileOf(
   `名称,文件,开放属性,开放条件,共享对象
 Hotels,hotels.csv,有条件开放,For research only,
 Guides,guides.csv,无条件共享,,交通局
+Lost,lost.csv,无条件开放,,
 Fines,fines.csv,不予开放,,
 `,
 );
@@ -59,9 +60,10 @@ test('the bureau provides one file by a form, and more by a table', async () => 
   await bureau.visit('products/provide-table');
   await page.getByLabel('Spreadsheet').setInputFiles(INVENTORY);
   await page.locator('[data-test=defaults] [name=sector]').selectOption('S01');
+  await page.getByLabel('Choose all files').setInputFiles([HOTELS, GUIDES, fileOf('fines.csv', 'year,fines\n2025,3\n')]);
   await bureau.click('Check the rows');
+await bureau.sees('“lost.csv” is not among the chosen files');
   await bureau.click('Sign and register 3');
-  await page.getByLabel('Choose all files').setInputFiles([HOTELS, GUIDES]);
   await bureau.sees('names no office to share with');
   await bureau.act('Sign and upload 2');
   await bureau.sees('Files uploaded: 2');

@@ -1,7 +1,7 @@
 <!-- Asks which column is which, what empty cells mean, and who owns each publisher's data. -->
 <script setup lang="ts">
 import { contentHash } from '@sanquan/client';
-import { computed, reactive, ref, toRef, watchEffect } from 'vue';
+import { computed, reactive, ref, shallowRef, toRef, watchEffect } from 'vue';
 import { status, t, text, visible, type Text } from '../../../frame';
 import { choicesOf } from '../../../shared/forms/form';
 import { keepTyped } from '../../../shared/forms/typed';
@@ -9,8 +9,9 @@ import { myId } from '../../../shared/records/records';
 import type { Registrant } from '../../../shared/registration/registration';
 import { fieldLabel, FIELDS, folded, guessColumns, type Table } from '../../../shared/sheets/columns';
 import { oneOf } from '../../../shared/sheets/values';
-import { publisherOf, type Plan } from './entries';
-import { provisionColumns, readWay, wayColumn } from './provided-rows';
+import { publisherOf, type Entry, type Plan } from './entries';
+import { attachFile, provisionColumns, readWay, wayColumn } from './provided-rows';
+import SheetFiles from './SheetFiles.vue';
 import SheetProvision from './SheetProvision.vue';
 import SheetResults from './SheetResults.vue';
 
@@ -46,11 +47,16 @@ keepTyped(
 );
 const busy = ref(false);
 const fields = FIELDS.filter((field) => plan.hasDetails || !['description', 'download', 'theme'].includes(field));
-const laterColumns = provides ? Object.values(provisionColumns(table)) : [];
+const columns = ref(provisionColumns(table));
+const files = shallowRef<File[]>([]);
+const complete = computed(() => {
+const supplies = { table, columns: { ...columns.value }, files: files.value };
+return provides ? (entry: Entry) => attachFile(entry, supplies) : undefined;
+});
 const unused = computed(() =>
   table.headings.filter(
     (heading, index) =>
-      heading && !laterColumns.includes(index) && !fields.some((field) => plan.columns[field] === index),
+      heading && !(provides && Object.values(columns.value).includes(index)) && !fields.some((field) => plan.columns[field] === index),
   ),
 );
 const choices = computed(() => ({
@@ -118,6 +124,7 @@ watchEffect(() =>
           )
         }}
       </p>
+<SheetFiles v-if="provides" v-model:columns="columns" v-model:files="files" :table="table" />
     </fieldset>
     <fieldset class="card" :disabled="busy">
       <h2>{{ t('2. 确认所有权人', '2. Confirm the owners') }}</h2>
@@ -151,11 +158,11 @@ watchEffect(() =>
         </button>
       </p>
     </fieldset>
-    <SheetResults v-slot="{ registered }" :table="table" :plan="plan" :provides="provides" @busy="busy = $event"
+    <SheetResults v-if="!provides || files.length" v-slot="{ registered }" :table="table" :plan="plan" :complete="complete" @busy="busy = $event"
       ><SheetProvision
         v-if="provides && registered.length && !busy"
         :table="table"
-        :entries="registered"
+        :entries="registered" :columns="columns" :files="files"
         :find-office="findOffice"
     /></SheetResults>
   </div>

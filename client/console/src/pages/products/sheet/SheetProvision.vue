@@ -1,10 +1,9 @@
 <!-- The last step of a spreadsheet whose rows are provided: their files are checked, signed for and uploaded. -->
 <script setup lang="ts">
-import { computed, reactive, ref, shallowReactive, shallowRef, watch } from 'vue';
+import { computed, ref, shallowReactive, shallowRef, watch } from 'vue';
 import {
   count,
   errorText,
-  FileDrop,
   link,
   NoticeBar,
   partyName,
@@ -22,22 +21,22 @@ import { storeFile } from '../../../shared/selling/upload';
 import type { Table } from '../../../shared/sheets/columns';
 import { loadOutlets } from '../new/outlets';
 import type { Entry } from './entries';
-import { planRow, PROVISION_HEADINGS, provisionColumns, type ProvidedRow, type Supplies } from './provided-rows';
+import { planRow, type ProvidedRow, type Supplies } from './provided-rows';
 
 const ROUND_DATASETS = 50;
-const { table, entries, findOffice } = defineProps<{
+const { table, entries, findOffice, columns, files } = defineProps<{
+columns: Supplies['columns'];
+files: File[];
   table: Table;
   entries: Entry[];
   findOffice: Supplies['findOffice'];
 }>();
-const columns = reactive(provisionColumns(table));
 const outlets = useLoad(loadOutlets);
 const chosenHost = ref<string>();
 const host = computed({
   get: () => chosenHost.value ?? (outlets.data?.isLocal ? '' : outlets.data?.hosts.at(0)?.organisation),
   set: (chosen) => (chosenHost.value = chosen),
 });
-const files = shallowRef<File[]>([]);
 const rows = shallowRef<ProvidedRow[]>([]);
 const progress = ref(0);
 const { busy, failure, attempt } = useAttempt();
@@ -51,7 +50,7 @@ async function check() {
     table,
     columns,
     findOffice,
-    files: files.value,
+    files,
     host: host.value,
     hosted: (await loadArrangement()).hosted,
   };
@@ -60,7 +59,7 @@ async function check() {
     progress.value = planned.push(shallowReactive(await planRow(entry, supplies))) / entries.length;
   rows.value = planned;
 }
-watch([files, columns, host], () => files.value.length && attempt(check));
+watch([() => Boolean(outlets.data), host], () => attempt(check));
 
 async function upload(round: ProvidedRow[]) {
   const arrangement = await loadArrangement();
@@ -93,15 +92,6 @@ async function provide() {
   <fieldset class="card stack" :disabled="busy" data-test="provision">
     <h2>{{ t('4. 提供文件', '4. Provide the files') }}</h2>
     <div class="desk-form">
-      <label v-for="([zh, en], column) in PROVISION_HEADINGS" :key="column"
-        >{{ t(zh, en) }}
-        <select v-model="columns[column]" class="input">
-          <option :value="-1">–</option>
-          <option v-for="(heading, index) in table.headings" :key="index" :value="index" translate="no">
-            {{ heading || index + 1 }}
-          </option>
-        </select>
-      </label>
       <label v-if="outlets.data?.hosts.length" class="wide"
         >{{ t('代存方', 'Host') }}
         <select v-model="host" class="input">
@@ -113,12 +103,6 @@ async function provide() {
         <small v-if="host" class="muted">{{ hostReadsText() }}</small>
       </label>
     </div>
-    <FileDrop
-      v-if="outlets.data"
-      multiple
-      :label="t('选择表中列出的全部文件', 'Choose all files that the rows name')"
-      @files="files = [...$event, ...files]"
-    />
     <progress v-if="busy" :value="progress" :aria-label="t('进度', 'Progress')" />
     <button v-else-if="ready.length" class="button primary" @click="attempt(provide)">
       {{ t(`签署并上传 ${count(ready.length)} 项`, `Sign and upload ${count(ready.length)}`) }}

@@ -30,7 +30,8 @@ const STATES = {
   unchecked: { zh: '尚未检查', en: 'Not checked', tone: '' },
 };
 
-const { table, plan } = defineProps<{ table: Table; plan: Plan; provides: boolean }>();
+/** `complete` gives an entry its file, where the rows are also provided. */
+const { table, plan, complete } = defineProps<{ table: Table; plan: Plan; complete?: (entry: Entry) => Promise<void> }>();
 const emit = defineEmits<{ busy: [boolean] }>();
 const { busy, failure, attempt } = useAttempt();
 const entries = shallowRef<Entry[]>([]);
@@ -51,7 +52,7 @@ const refusals = computed(() =>
 
 // Nobody may sign rows that were checked under other choices. Forgetting them also ends a run.
 const forget = () => (entries.value = []);
-watch([() => table, plan], forget);
+watch([() => table, () => complete, plan], forget);
 onUnmounted(forget);
 watch(busy, (is) => emit('busy', is));
 
@@ -59,6 +60,11 @@ const run = (goal: 'ready' | 'registered') =>
   attempt(async () => {
     if (goal === 'ready') entries.value = entriesOf(table, plan);
     [group.value, progress.value] = ['', 0];
+if (goal === 'ready' && complete)
+for (const [done, entry] of entries.value.entries()) {
+progress.value = done / (entries.value.length || 1);
+await complete(entry);
+}
     for await (const fraction of advance(entries.value, goal)) {
       if (entries.value.length === 0) return;
       [entries.value, progress.value] = [[...entries.value], fraction];
@@ -111,7 +117,7 @@ async function saveReport() {
     <NoticeBar v-for="[code, size] in refusals" :key="code" kind="bad"
       >{{ t(`${count(size)} 行被拒绝：`, `${count(size)} refused: `) }}{{ explain(code) }}</NoticeBar
     >
-    <NoticeBar v-if="within('known').length && !provides" kind="warn">
+    <NoticeBar v-if="within('known').length && !complete" kind="warn">
       {{
         t(
           '编号已登记的行不会改动账本。如需更新，请使用 sanquan import catalogue --update；如果是另一批数据，请更换目录名。',

@@ -2,7 +2,7 @@
 import type { api, wire } from '@sanquan/client';
 import { errorText, get, t } from '../../../frame';
 import { openHasher } from '../../../frame/fingerprint';
-import { findingsOf, findingText, inspect } from '../../../shared/inspection/result';
+import { findingsOf, findingText, inspect, type Inspection } from '../../../shared/inspection/result';
 import { inspectionOperation } from '../../../shared/inspection/signed';
 import { checkLength, linesOf, provisionOperation, type ProvisionTerms } from '../../../shared/provision/provision';
 import { myId } from '../../../shared/records/records';
@@ -31,10 +31,13 @@ export const readWay = oneOf([
 export const wayColumn = ({ headings }: Table) =>
   headings.findIndex((heading) => ['opening', 'way', '提供方式'].includes(folded(heading)));
 
-export interface Supplies {
+interface NamedFiles {
   table: Table;
   columns: Record<Column, number>;
   files: File[];
+}
+
+export interface Supplies extends NamedFiles {
   findOffice(name: string): string | undefined;
   host?: string;
   hosted: string[];
@@ -65,7 +68,7 @@ function refuse(zh: string, en: string): never {
 const baseName = (path = '') => (path.split(/[/\\]/).pop() ?? '').normalize('NFC');
 
 /** SECURITY: a file under another row's name could be opened by mistake, so a name must be unambiguous. */
-function findFile(name: string, { table, columns, files }: Supplies): File {
+function findFile(name: string, { table, columns, files }: NamedFiles): File {
   if (!name) refuse('该行未填写文件名。', 'The row names no file.');
   if (table.rows.filter(({ cells }) => baseName(cells[columns.file]) === name).length > 1)
     refuse(
@@ -102,15 +105,34 @@ async function fingerprintOf(file: File): Promise<string> {
   return hasher.finish();
 }
 
-async function inspectionOf({ asset, content, file }: Parcel): Promise<wire.Operation[]> {
-  const result = await inspect(file);
+const examined = new WeakMap<File, { content: string; result: Inspection }>();
+
+async function examine(file: File) {
+const found = examined.get(file) ?? { content: await fingerprintOf(file), result: await inspect(file) };
+examined.set(file, found);
+return found;
+}
+
+function requireNoIdentifiers(result: Inspection): void {
   const findings = findingsOf(result).map(findingText).join(t('', ' '));
   if (findings)
     refuse(
-      `${findings}请删除这些内容，或在该数据的页面单独提供并说明。`,
-      `${findings} Remove them, or provide it on its own page, where you can explain them.`,
+      `${findings}请删除这些内容，或单独提供该文件并作说明。`,
+      `${findings} Remove them, or provide this file alone, so that you can explain them.`,
     );
-  return result.inspected ? [inspectionOperation(asset, content, result, {})] : [];
+}
+
+/** An entry that is registered without its file can get one only after its certificate, so such a row waits. */
+export async function attachFile(entry: Entry, named: NamedFiles): Promise<void> {
+const name = named.table.rows.find(({ number }) => number === entry.number)?.cells[named.columns.file];
+try {
+const { content, result } = await examine(findFile(baseName(name), named));
+requireNoIdentifiers(result);
+Object.assign(entry.operation.register_asset ?? {}, { content });
+} catch (error) {
+entry.state = 'left-out';
+entry.notes.push({ zh: errorText(error), en: errorText(error) });
+}
 }
 
 async function planOrRefuse(entry: Entry, supplies: Supplies): Promise<ProvidedRow> {
@@ -122,7 +144,10 @@ async function planOrRefuse(entry: Entry, supplies: Supplies): Promise<ProvidedR
     );
   const terms = termsOf(entry, supplies);
   const file = findFile(terms.file, supplies);
-  const parcel = { asset: code, content: await fingerprintOf(file), file };
+const { content, result } = await examine(file);
+const parcel = { asset: code, content, file };
+const inspection = result.inspected ? [inspectionOperation(code, content, result, {})] : [];
+if (!asset.content && !asset.certificate) refuse('该条目登记时没有文件，请在确权发证后再次提交本表。', 'This entry was registered without a file. Bring the table again once it is certified.');
   if (asset.content && asset.content !== parcel.content) throw new Error(wrongFileText());
   if (provision && provision.way !== terms.way)
     refuse(
@@ -132,7 +157,7 @@ async function planOrRefuse(entry: Entry, supplies: Supplies): Promise<ProvidedR
   const { host, hosted } = supplies;
   const operations = [
     ...(asset.content ? [] : [contentOperation(code, asset, parcel.content)]),
-    ...(provision ? [] : [provisionOperation(code, terms), ...(await inspectionOf(parcel))]),
+    ...(provision ? [] : [provisionOperation(code, terms), ...inspection]),
     ...(host && !hosted.includes(code) ? hostOperations(code, host, { consents: true }) : []),
   ];
   return { entry, way: terms.way, parcel, operations };
