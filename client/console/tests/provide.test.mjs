@@ -60,9 +60,11 @@ test('the bureau provides one file by a form, and more by a table', async () => 
   await bureau.visit('products/provide-table');
   await page.getByLabel('Spreadsheet').setInputFiles(INVENTORY);
   await page.locator('[data-test=defaults] [name=sector]').selectOption('S01');
-  await page.getByLabel('Choose all files').setInputFiles([HOTELS, GUIDES, fileOf('fines.csv', 'year,fines\n2025,3\n')]);
+  await page
+    .getByLabel('Choose all files')
+    .setInputFiles([HOTELS, GUIDES, fileOf('fines.csv', 'year,fines\n2025,3\n')]);
   await bureau.click('Check the rows');
-await bureau.sees('“lost.csv” is not among the chosen files');
+  await bureau.sees('“lost.csv” is not among the chosen files');
   await bureau.click('Sign and register 3');
   await bureau.sees('names no office to share with');
   await bureau.act('Sign and upload 2');

@@ -50,13 +50,15 @@ const fields = FIELDS.filter((field) => plan.hasDetails || !['description', 'dow
 const columns = ref(provisionColumns(table));
 const files = shallowRef<File[]>([]);
 const complete = computed(() => {
-const supplies = { table, columns: { ...columns.value }, files: files.value };
-return provides ? (entry: Entry) => attachFile(entry, supplies) : undefined;
+  const supplies = { table, columns: { ...columns.value }, files: files.value };
+  return provides ? (entry: Entry) => attachFile(entry, supplies) : undefined;
 });
 const unused = computed(() =>
   table.headings.filter(
     (heading, index) =>
-      heading && !(provides && Object.values(columns.value).includes(index)) && !fields.some((field) => plan.columns[field] === index),
+      heading &&
+      !(provides && Object.values(columns.value).includes(index)) &&
+      !fields.some((field) => plan.columns[field] === index),
   ),
 );
 const choices = computed(() => ({
@@ -124,7 +126,7 @@ watchEffect(() =>
           )
         }}
       </p>
-<SheetFiles v-if="provides" v-model:columns="columns" v-model:files="files" :table="table" />
+      <SheetFiles v-if="provides" v-model:columns="columns" v-model:files="files" :table="table" />
     </fieldset>
     <fieldset class="card" :disabled="busy">
       <h2>{{ t('2. 确认所有权人', '2. Confirm the owners') }}</h2>
@@ -158,11 +160,19 @@ watchEffect(() =>
         </button>
       </p>
     </fieldset>
-    <SheetResults v-if="!provides || files.length" v-slot="{ registered }" :table="table" :plan="plan" :complete="complete" @busy="busy = $event"
+    <SheetResults
+      v-if="!provides || files.length"
+      v-slot="{ registered }"
+      :table="table"
+      :plan="plan"
+      :complete="complete"
+      @busy="busy = $event"
       ><SheetProvision
         v-if="provides && registered.length && !busy"
         :table="table"
-        :entries="registered" :columns="columns" :files="files"
+        :entries="registered"
+        :columns="columns"
+        :files="files"
         :find-office="findOffice"
     /></SheetResults>
   </div>

@@ -25,8 +25,8 @@ import { planRow, type ProvidedRow, type Supplies } from './provided-rows';
 
 const ROUND_DATASETS = 50;
 const { table, entries, findOffice, columns, files } = defineProps<{
-columns: Supplies['columns'];
-files: File[];
+  columns: Supplies['columns'];
+  files: File[];
   table: Table;
   entries: Entry[];
   findOffice: Supplies['findOffice'];

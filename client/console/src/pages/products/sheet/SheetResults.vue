@@ -31,7 +31,11 @@ const STATES = {
 };
 
 /** `complete` gives an entry its file, where the rows are also provided. */
-const { table, plan, complete } = defineProps<{ table: Table; plan: Plan; complete?: (entry: Entry) => Promise<void> }>();
+const { table, plan, complete } = defineProps<{
+  table: Table;
+  plan: Plan;
+  complete?: (entry: Entry) => Promise<void>;
+}>();
 const emit = defineEmits<{ busy: [boolean] }>();
 const { busy, failure, attempt } = useAttempt();
 const entries = shallowRef<Entry[]>([]);
@@ -60,11 +64,11 @@ const run = (goal: 'ready' | 'registered') =>
   attempt(async () => {
     if (goal === 'ready') entries.value = entriesOf(table, plan);
     [group.value, progress.value] = ['', 0];
-if (goal === 'ready' && complete)
-for (const [done, entry] of entries.value.entries()) {
-progress.value = done / (entries.value.length || 1);
-await complete(entry);
-}
+    if (goal === 'ready' && complete)
+      for (const [done, entry] of entries.value.entries()) {
+        progress.value = done / (entries.value.length || 1);
+        await complete(entry);
+      }
     for await (const fraction of advance(entries.value, goal)) {
       if (entries.value.length === 0) return;
       [entries.value, progress.value] = [[...entries.value], fraction];

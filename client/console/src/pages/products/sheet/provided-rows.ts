@@ -108,9 +108,9 @@ async function fingerprintOf(file: File): Promise<string> {
 const examined = new WeakMap<File, { content: string; result: Inspection }>();
 
 async function examine(file: File) {
-const found = examined.get(file) ?? { content: await fingerprintOf(file), result: await inspect(file) };
-examined.set(file, found);
-return found;
+  const found = examined.get(file) ?? { content: await fingerprintOf(file), result: await inspect(file) };
+  examined.set(file, found);
+  return found;
 }
 
 function requireNoIdentifiers(result: Inspection): void {
@@ -124,15 +124,18 @@ function requireNoIdentifiers(result: Inspection): void {
 
 /** An entry that is registered without its file can get one only after its certificate, so such a row waits. */
 export async function attachFile(entry: Entry, named: NamedFiles): Promise<void> {
-const name = named.table.rows.find(({ number }) => number === entry.number)?.cells[named.columns.file];
-try {
-const { content, result } = await examine(findFile(baseName(name), named));
-requireNoIdentifiers(result);
-Object.assign(entry.operation.register_asset ?? {}, { content });
-} catch (error) {
-entry.state = 'left-out';
-entry.notes.push({ zh: errorText(error), en: errorText(error) });
-}
+  const name = named.table.rows.find(({ number }) => number === entry.number)?.cells[named.columns.file];
+  try {
+    const file = findFile(baseName(name), named);
+    const { content, result } = await examine(file);
+    requireNoIdentifiers(result);
+    Object.assign(entry.operation.register_asset ?? {}, { content });
+    const dataset = entry.operation.register_asset?.dataset;
+    if (dataset?.media_type === 'application/octet-stream' && file.type) dataset.media_type = file.type;
+  } catch (error) {
+    entry.state = 'left-out';
+    entry.notes.push({ zh: errorText(error), en: errorText(error) });
+  }
 }
 
 async function planOrRefuse(entry: Entry, supplies: Supplies): Promise<ProvidedRow> {
@@ -144,10 +147,14 @@ async function planOrRefuse(entry: Entry, supplies: Supplies): Promise<ProvidedR
     );
   const terms = termsOf(entry, supplies);
   const file = findFile(terms.file, supplies);
-const { content, result } = await examine(file);
-const parcel = { asset: code, content, file };
-const inspection = result.inspected ? [inspectionOperation(code, content, result, {})] : [];
-if (!asset.content && !asset.certificate) refuse('该条目登记时没有文件，请在确权发证后再次提交本表。', 'This entry was registered without a file. Bring the table again once it is certified.');
+  const { content, result } = await examine(file);
+  const parcel = { asset: code, content, file };
+  const inspection = result.inspected ? [inspectionOperation(code, content, result, {})] : [];
+  if (!asset.content && !asset.certificate)
+    refuse(
+      '该条目登记时没有文件，请在确权发证后再次提交本表。',
+      'This entry was registered without a file. Bring the table again once it is certified.',
+    );
   if (asset.content && asset.content !== parcel.content) throw new Error(wrongFileText());
   if (provision && provision.way !== terms.way)
     refuse(
