@@ -344,11 +344,12 @@ json::object dcat_catalogue(DcatForm form, const std::string& chain, const wire:
                      json::object{{"@language", "en"}, {"@value", "Public data assets"}}}},
         {"dcat:dataset", std::move(datasets)}};
     if (form == DcatForm::kAp) {
-        wire::Text about;
-        about.set_zh("本账本登记的公开数据集，以及其中开放数据的下载地址。");
-        about.set_en(
-            "The public datasets on this ledger, with the addresses of those that are open.");
-        catalogue["dct:description"] = in_languages(about, {}, &wire::Translation::description);
+        const auto [english, chinese] =
+            std::pair("The public datasets on this ledger, with the addresses of the open ones.",
+                      "本账本登记的公开数据集，以及其中开放数据的下载地址。");
+        catalogue["dct:description"] =
+            json::array{json::object{{"@language", "zh"}, {"@value", chinese}},
+                        json::object{{"@language", "en"}, {"@value", english}}};
         catalogue["dct:publisher"] =
             json::object{{"@type", "foaf:Agent"},
                          {"foaf:name", in_languages(publisher, {}, &wire::Translation::title)}};

@@ -151,17 +151,11 @@ void ProvisionView::add_holding(const std::string& code, const std::string& part
                                 json::object& shown) const {
     const bool is_held = contracts::may_receive(view(), now_, code, party).passed();
     shown["held"] = is_held;
-    const auto page = is_held ? contracts::grants_of_holder(view(), code, party) : std::nullopt;
-    if (!page) {
+    if (!is_held) {
         return;
     }
-    for (const std::string& id : page->grants) {
-        const auto grant = contracts::describe_grant(view(), block_, id);
-        if (grant.state == Code::kOk && grant.record.right() == wire::USAGE &&
-            grant.record.order().empty()) {
-            shown["grant"] = id;
-            return;
-        }
+    if (const auto grants = steps::free_licences_of(view(), now_, code, party); !grants.empty()) {
+        shown["grant"] = grants.front();
     }
 }
 

@@ -95,6 +95,10 @@ void run_route_table(const std::string& name) {
     contracts::testing::Vocabulary words = contracts::testing::party_words();
     words.questions["get"] = ask_route;
     words.functions["get"] = ask_route;
+    // In a table, two slashes would begin a comment.
+    words.functions["scheme"] = [](const World&, const std::vector<std::string>& arguments) {
+        return arguments.at(0) + "://";
+    };
     words.functions["hexkey"] = [](const World&, const std::vector<std::string>& arguments) {
         return testing::key_of(arguments.at(0)).id().hex();
     };
