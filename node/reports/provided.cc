@@ -5,6 +5,7 @@
 #include "contracts/policy/statements.h"
 #include "contracts/rights/asset_records.h"
 #include "ledger/model/state_keys.h"
+#include "node/reports/steps/provision_operations.h"
 
 namespace sanquan::reports {
 
@@ -53,8 +54,12 @@ ApplicationStatus application_status(const ReadView& view, const contracts::Cont
         if (answer->terms().negative()) {
             return kRefused;
         }
-        return running_consent(view, context, application.asset(), application.signer()) ? kApproved
-                                                                                         : kEnded;
+        // The licence can run out before the consent, and the applicant must then apply again.
+        const std::string& code = application.asset();
+        const std::string& party = application.signer();
+        const bool has_access = running_consent(view, context, code, party) &&
+                                !steps::free_licences_of(view, context, code, party).empty();
+        return has_access ? kApproved : kEnded;
     }
     const auto status = contracts::statement_status(view, context.time, application);
     if (!is_live(status)) {

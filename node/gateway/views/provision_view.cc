@@ -149,12 +149,11 @@ ProvidedFile ProvisionView::file(const CatalogueEntry& entry,
 
 void ProvisionView::add_holding(const std::string& code, const std::string& party,
                                 json::object& shown) const {
-    const bool is_held = contracts::may_receive(view(), now_, code, party).passed();
+    const auto grants = steps::free_licences_of(view(), now_, code, party);
+    const bool is_held =
+        !grants.empty() && contracts::may_receive(view(), now_, code, party).passed();
     shown["held"] = is_held;
-    if (!is_held) {
-        return;
-    }
-    if (const auto grants = steps::free_licences_of(view(), now_, code, party); !grants.empty()) {
+    if (is_held) {
         shown["grant"] = grants.front();
     }
 }

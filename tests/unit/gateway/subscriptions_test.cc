@@ -41,6 +41,11 @@ void sign_in(const std::string& who, FakeLedger& ledger, Call& call) {
 Answer answer_in(const World& world, const std::string& who, const std::string& target) {
     FakeLedger ledger;
     ledger.set_state_time(world.time());
+    // A report names the block that it ends with, so that block must exist.
+    if (target.starts_with("/v1/reports/") || target.starts_with("/v1/waiting")) {
+        ledger.keep_journal();
+        ledger.grow_to(2);
+    }
     for (const auto& [key, value] : world.state().writes()) {
         if (value) {
             ledger.view().entries[key] = *value;
@@ -95,7 +100,10 @@ void run_route_table(const std::string& name) {
     contracts::testing::Vocabulary words = contracts::testing::party_words();
     words.questions["get"] = ask_route;
     words.functions["get"] = ask_route;
-    // In a table, two slashes would begin a comment.
+    // In a table, two slashes would begin a comment, and the "@" of JSON-LD a time.
+    words.functions["keyword"] = [](const World&, const std::vector<std::string>& arguments) {
+        return '@' + arguments.at(0);
+    };
     words.functions["scheme"] = [](const World&, const std::vector<std::string>& arguments) {
         return arguments.at(0) + "://";
     };
