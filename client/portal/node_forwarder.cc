@@ -42,8 +42,8 @@ void relay_answer(const client::HttpResponse& response, LocalConnection& browser
         type += "; charset=utf-8";
     } else if (type.empty() && response.status >= 400) {
         type = "application/problem+json";  // a refused event stream
-    } else if (type != "application/json" && type != "application/problem+json" && type != "application/ld+json" &&
-               !type.starts_with("application/vnd.sanquan.")) {
+    } else if (type != "application/json" && type != "application/problem+json" &&
+               type != "application/ld+json" && !type.starts_with("application/vnd.sanquan.")) {
         type = "application/octet-stream";
     }
     browser.answer(response.status,

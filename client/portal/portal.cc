@@ -190,8 +190,8 @@ Status Portal::answer(Visit& visit) {
         return ask_service(visit);
     }
     if (is_open_file) {
- return send_open_file(visit);
-}
+        return send_open_file(visit);
+    }
     if (path.starts_with(kPapersPath)) {
         return answer_papers(visit);
     }

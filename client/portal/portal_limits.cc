@@ -54,7 +54,9 @@ Status PortalLimits::take_stranger_request(const PortalCaller& caller) {
     return take_turn(stranger_requests_, caller);
 }
 
-Status PortalLimits::take_open_request(const PortalCaller& caller) { return take_turn(open_requests_, caller); }
+Status PortalLimits::take_open_request(const PortalCaller& caller) {
+    return take_turn(open_requests_, caller);
+}
 
 Status PortalLimits::hold_thread(PortalCaller& caller) {
     return hold_share(threads_, caller, 1, "too many requests are running at once");

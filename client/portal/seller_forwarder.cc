@@ -10,8 +10,8 @@
 #include "client/lib/download_request.h"
 #include "client/seller/download_counts.h"
 #include "client/seller/open_request.h"
-#include "client/seller/service_problem.h"
 #include "client/seller/route_guide.h"
+#include "client/seller/service_problem.h"
 #include "client/seller/uploads.h"
 
 namespace sanquan::portal {
@@ -44,7 +44,8 @@ Result<trade::Service> load_service(NodeForwarder& nodes, const std::string& org
 }
 
 // SECURITY: the seller chooses these values, and its file must never count as a page or script of the console.
-Result<HeaderMap> with_passed_headers(HeaderMap headers, const Curl& curl, std::initializer_list<std::string_view> names) {
+Result<HeaderMap> with_passed_headers(HeaderMap headers, const Curl& curl,
+                                      std::initializer_list<std::string_view> names) {
     for (const std::string_view name : names) {
         std::string value = curl.header(name).value_or("");
         if (!std::ranges::all_of(value, [](char one) { return one >= ' ' && one <= '~'; })) {
@@ -57,7 +58,10 @@ Result<HeaderMap> with_passed_headers(HeaderMap headers, const Curl& curl, std::
 
 Result<HeaderMap> headers_of_file(const Curl& curl, HeaderMap headers) {
     headers.emplace("Content-Type", "application/octet-stream");
-    SANQUAN_TRY_ASSIGN(headers, with_passed_headers(std::move(headers), curl, {"Content-Length", "Content-Range", "ETag", client::kSizeHeader, client::kContentHeader, client::kSaltHeader}));
+    SANQUAN_TRY_ASSIGN(headers, with_passed_headers(
+                                    std::move(headers), curl,
+                                    {"Content-Length", "Content-Range", "ETag", client::kSizeHeader,
+                                     client::kContentHeader, client::kSaltHeader}));
     // Without a length, the browser would take a cut answer for a whole one.
     if (headers["Content-Length"].empty()) {
         return fail(Code::kSellerAnswerInvalid, "its answer has no length");
@@ -65,7 +69,8 @@ Result<HeaderMap> headers_of_file(const Curl& curl, HeaderMap headers) {
     return headers;
 }
 
-client::HttpRequest forwarded_request(const ServerRequest& request, std::string target, std::initializer_list<const char*> headers) {
+client::HttpRequest forwarded_request(const ServerRequest& request, std::string target,
+                                      std::initializer_list<const char*> headers) {
     client::HttpRequest forwarded{request.method, std::move(target), {}, {}, {}};
     for (const char* name : headers) {
         if (request.has_header(name)) {
@@ -129,8 +134,8 @@ Status SellerForwarder::relay(const trade::Service& service, const client::HttpR
         aimed.headers.insert(aimed.headers.end(),
                              {"Content-Type: application/octet-stream", "Expect:"});
     } else if (request.method == "HEAD") {
- aimed.method = CurlRequest::Method::kHead;
-}
+        aimed.method = CurlRequest::Method::kHead;
+    }
     bool streaming = false;
     std::string note;
     CurlHooks hooks;
@@ -165,7 +170,8 @@ Status SellerForwarder::relay(const trade::Service& service, const client::HttpR
     if (*status != 200 && *status != 304 && (*status < 400 || *status > 599)) {
         return fail(Code::kSellerAnswerInvalid, "it answered HTTP " + std::to_string(*status));
     }
-    SANQUAN_TRY_ASSIGN(auto headers, with_passed_headers({}, curl_, {"Content-Range", "ETag", "Retry-After"}));
+    SANQUAN_TRY_ASSIGN(auto headers,
+                       with_passed_headers({}, curl_, {"Content-Range", "ETag", "Retry-After"}));
     if (*status != 304) {
         headers["Content-Type"] = *status == 200 ? "application/json" : "application/problem+json";
     }
@@ -205,7 +211,8 @@ void SellerForwarder::forward(const ServerRequest& request, NodeForwarder& nodes
                                       std::to_string(seller::kUploadPieceBytesMax) + " bytes"});
         return;
     }
-    const auto forwarded = forwarded_request(request, aim.target, {"accept-language", "authorization", "range", "x-sanquan-salt"});
+    const auto forwarded = forwarded_request(
+        request, aim.target, {"accept-language", "authorization", "range", "x-sanquan-salt"});
     const auto service = load_service(nodes, aim.organisation, aim.is_upload());
     const Status relayed =
         service ? relay(*service, forwarded, browser) : tl::unexpected(service.error());
@@ -214,8 +221,11 @@ void SellerForwarder::forward(const ServerRequest& request, NodeForwarder& nodes
     }
 }
 
-Status SellerForwarder::relay_open(const ServerRequest& request, NodeForwarder& nodes, LocalConnection& browser) {
-    SANQUAN_TRY_ASSIGN(const auto asked, seller::parse_open_request(std::string_view(request.target).substr(seller::kOpenPath.size())));
+Status SellerForwarder::relay_open(const ServerRequest& request, NodeForwarder& nodes,
+                                   LocalConnection& browser) {
+    SANQUAN_TRY_ASSIGN(const auto asked,
+                       seller::parse_open_request(
+                           std::string_view(request.target).substr(seller::kOpenPath.size())));
     SANQUAN_TRY_ASSIGN(const auto file, api::OpenFileAnswer::read(nodes.get(asked.node_target())));
     // The portal heeds a freeze or a withdrawal even if the service does not, or no longer runs.
     if (const Status open = seller::check_open_answer(file); !open) {
@@ -234,16 +244,20 @@ Status SellerForwarder::relay_open(const ServerRequest& request, NodeForwarder& 
         headers["Accept-Ranges"] = "bytes";
     }
     return relay(trade::read_service(file.seller(), file.service()),
-                 forwarded_request(request, asked.service_target(), {"accept-language", "if-none-match", "if-range", "range"}), browser, headers);
+                 forwarded_request(request, asked.service_target(),
+                                   {"accept-language", "if-none-match", "if-range", "range"}),
+                 browser, headers);
 }
 
-void SellerForwarder::forward_open(const ServerRequest& request, NodeForwarder& nodes, LocalConnection& browser) {
+void SellerForwarder::forward_open(const ServerRequest& request, NodeForwarder& nodes,
+                                   LocalConnection& browser) {
     if (request.method != "GET" && request.method != "HEAD") {
         browser.refuse(405, {Code::kMethodNotAllowed, "use GET"});
     } else if (const Status relayed = relay_open(request, nodes, browser); !relayed) {
         // SECURITY: the text of an outage may name a node's inner address.
         const Code code = relayed.error().code;
-        const bool is_outage = info(code).group == CodeGroup::kOperating || code == Code::kWrongServer;
+        const bool is_outage =
+            info(code).group == CodeGroup::kOperating || code == Code::kWrongServer;
         browser.refuse(status_of_failure(code), is_outage ? Error{code, {}} : relayed.error());
     }
 }

@@ -73,7 +73,8 @@ ServerResponse DeliveryService::answer(const ServerRequest& request) {
         std::pair(kSamplesPath, &DeliveryService::answer_sample),
         std::pair(kUploadsPath, &DeliveryService::answer_seller),
         std::pair(kDownloadsPath, &DeliveryService::report_downloads)};
-    const auto* route = std::ranges::find_if(kLoggedRoutes, [&](const auto& one) { return path.starts_with(one.first); });
+    const auto* route = std::ranges::find_if(
+        kLoggedRoutes, [&](const auto& one) { return path.starts_with(one.first); });
     if (route == kLoggedRoutes.end()) {
         auto response =
             path.starts_with(kRoutesPath) ? show_routes(request) : answer_operator(request, path);
@@ -94,7 +95,8 @@ ServerResponse DeliveryService::answer(const ServerRequest& request) {
     attempt.parts.logged.outcome = response.error();
     log_.record(attempt.parts.logged);
     auto refusal = delivery_problem(request, response.error(), std::move(attempt.problem_members));
-    refusal.headers.insert(refusal.headers.end(), attempt.problem_headers.begin(), attempt.problem_headers.end());
+    refusal.headers.insert(refusal.headers.end(), attempt.problem_headers.begin(),
+                           attempt.problem_headers.end());
     return refusal;
 }
 
@@ -266,7 +268,8 @@ Result<ServerResponse> DeliveryService::prepare_file(Attempt& attempt, const Acc
     return prepare_opened(attempt, access, std::move(file));
 }
 
-Result<OfferedFile> DeliveryService::open_permitted(const Attempt& attempt, const AccessAnswer& access) {
+Result<OfferedFile> DeliveryService::open_permitted(const Attempt& attempt,
+                                                    const AccessAnswer& access) {
     const client::Download& download = attempt.parts.question.download;
     const OfferName name{download.asset, attempt.parts.question.hosted_for};
     auto opened = open_file(name, download.edition, access.fingerprint);
@@ -280,9 +283,11 @@ Result<OfferedFile> DeliveryService::open_permitted(const Attempt& attempt, cons
     return opened;
 }
 
-Result<ServerResponse> DeliveryService::prepare_opened(Attempt& attempt, const AccessAnswer& access, OfferedFile file) {
+Result<ServerResponse> DeliveryService::prepare_opened(Attempt& attempt, const AccessAnswer& access,
+                                                       OfferedFile file) {
     const client::Download& download = attempt.parts.question.download;
-    if (settings_.keeps_copies && (access.is_open || !download.order.empty() || !download.grant.empty())) {
+    if (settings_.keeps_copies &&
+        (access.is_open || !download.order.empty() || !download.grant.empty())) {
         keeper_.keep(download.asset, access.fingerprint, file);
     }
     const std::size_t salt_bytes = file.salt.size();

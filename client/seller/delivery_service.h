@@ -8,10 +8,10 @@
 #include "client/seller/buyer_limits.h"
 #include "client/seller/deposit_collector.h"
 #include "client/seller/download_counts.h"
-#include "client/seller/first_rows.h"
 #include "client/seller/edition_keeper.h"
 #include "client/seller/file_body.h"
 #include "client/seller/file_shelf.h"
+#include "client/seller/first_rows.h"
 #include "client/seller/host/host.h"
 #include "client/seller/offer_watch.h"
 #include "client/seller/replay_guard.h"
@@ -74,7 +74,9 @@ class DeliveryService {
     void count_when_sent(FileBodyParts& parts, const AccessAnswer& access);
     Result<ServerResponse> report_downloads(Attempt& attempt);
 
-    [[nodiscard]] const std::string& seller_in(const AccessQuestion& question) const { return host_ ? question.hosted_for : ledger_.seller(); }
+    [[nodiscard]] const std::string& seller_in(const AccessQuestion& question) const {
+        return host_ ? question.hosted_for : ledger_.seller();
+    }
     Result<ServerResponse> answer_sample(Attempt& attempt);
     Result<ServerResponse> answer_download(Attempt& attempt);
     Result<ServerResponse> send_permitted(Attempt& attempt, AccessAnswer access);
@@ -84,7 +86,8 @@ class DeliveryService {
                                   const std::string& fingerprint);
     Result<ServerResponse> prepare_file(Attempt& attempt, const AccessAnswer& access);
     Result<OfferedFile> open_permitted(const Attempt& attempt, const AccessAnswer& access);
-    Result<ServerResponse> prepare_opened(Attempt& attempt, const AccessAnswer& access, OfferedFile file);
+    Result<ServerResponse> prepare_opened(Attempt& attempt, const AccessAnswer& access,
+                                          OfferedFile file);
 
     DeliverySettings settings_;
     ServiceLog& log_;

@@ -31,7 +31,8 @@ DownloadCounts::Tally DownloadCounts::load_tally(const CountedFile& file) const 
 }
 
 Status DownloadCounts::add(const CountedFile& file, TimeMs now) {
-    if (!is_plain_code(file.seller) || !is_plain_code(file.asset) || !(file.holder.empty() || is_plain_code(file.holder))) {
+    if (!is_plain_code(file.seller) || !is_plain_code(file.asset) ||
+        !(file.holder.empty() || is_plain_code(file.holder))) {
         return fail(Code::kBadRequest);
     }
     const std::scoped_lock lock(mutex_);
@@ -41,7 +42,9 @@ Status DownloadCounts::add(const CountedFile& file, TimeMs now) {
     return opened.write_at(0, fmt::format("{} {}\n", load_count(file) + 1, now.value));
 }
 
-std::uint64_t DownloadCounts::load_count(const CountedFile& file) const { return load_tally(file).count; }
+std::uint64_t DownloadCounts::load_count(const CountedFile& file) const {
+    return load_tally(file).count;
+}
 
 boost::json::object DownloadCounts::load_report(const std::string& seller) const {
     boost::json::array assets;
@@ -52,11 +55,14 @@ boost::json::object DownloadCounts::load_report(const std::string& seller) const
             const Tally one = load_tally({seller, asset, holder});
             all = {all.count + one.count, std::max(all.last_ms, one.last_ms)};
             if (holder != kPublicHolder) {
-                holders.emplace_back(boost::json::object{{"organisation", holder}, {"downloads", std::to_string(one.count)}});
+                holders.emplace_back(boost::json::object{{"organisation", holder},
+                                                         {"downloads", std::to_string(one.count)}});
             }
         }
-        assets.emplace_back(boost::json::object{{"asset", asset}, {"downloads", std::to_string(all.count)},
-                                                {"last_ms", std::to_string(all.last_ms)}, {"holders", std::move(holders)}});
+        assets.emplace_back(boost::json::object{{"asset", asset},
+                                                {"downloads", std::to_string(all.count)},
+                                                {"last_ms", std::to_string(all.last_ms)},
+                                                {"holders", std::move(holders)}});
     }
     boost::json::object report;
     report["assets"] = std::move(assets);

@@ -17,8 +17,8 @@ class FileBody final : public StreamedBody {
         parts_.budget.reset();
         parts_.place.reset();
         if (parts_.on_sent && parts_.logged.outcome.code == Code::kOk) {
- parts_.on_sent();
-}
+            parts_.on_sent();
+        }
         log_.record(parts_.logged);
     }
 

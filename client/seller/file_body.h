@@ -18,7 +18,7 @@ struct FileBodyParts {
     std::shared_ptr<void> place = {};  // among the buyer's downloads
     std::unique_ptr<Source> source = {};
     std::unique_ptr<UseBudget> budget = {};  // null unless the licence counts or prices its uses
-    std::function<void()> on_sent = {};  // after the last byte
+    std::function<void()> on_sent = {};      // after the last byte
 };
 
 // `ledger` and `log` must outlive the body.

@@ -228,7 +228,8 @@ std::string LedgerLink::assets_target(const std::string& asset, const std::strin
 
 Result<std::string> LedgerLink::load_organisation_of(const KeyId& key) {
     // A question about a sample names its signer, whatever the key's powers and the verdict are.
-    SANQUAN_TRY_ASSIGN(const auto body, get_current<api::AccessAnswer>("/v1/access?asset=-&sample=true&key=" + key.hex()));
+    SANQUAN_TRY_ASSIGN(const auto body, get_current<api::AccessAnswer>(
+                                            "/v1/access?asset=-&sample=true&key=" + key.hex()));
     return body.signer().organisation();
 }
 

@@ -12,11 +12,14 @@
 namespace sanquan::seller {
 
 std::string OpenRequest::node_target() const {
-    return "/v1/open/" + client::encode_segment(asset) + (edition == 0 ? "" : fmt::format("?edition={}", edition));
+    return "/v1/open/" + client::encode_segment(asset) +
+           (edition == 0 ? "" : fmt::format("?edition={}", edition));
 }
 
 std::string OpenRequest::service_target() const {
-    return fmt::format("{}{}{}/file{}", kServedOpenPath, asset, edition == 0 ? "" : fmt::format("/editions/{}", edition), is_preview ? "?preview" : "");
+    return fmt::format("{}{}{}/file{}", kServedOpenPath, asset,
+                       edition == 0 ? "" : fmt::format("/editions/{}", edition),
+                       is_preview ? "?preview" : "");
 }
 
 Result<OpenRequest> parse_open_request(std::string_view rest) {
@@ -29,7 +32,8 @@ Result<OpenRequest> parse_open_request(std::string_view rest) {
         client::take_until(path, "/");
         asked.edition = parse_whole<std::uint32_t>(client::take_until(path, "/")).value_or(0);
     }
-    if (!is_plain_code(asked.asset) || (names_edition && asked.edition == 0) || path.find('/') != std::string_view::npos) {
+    if (!is_plain_code(asked.asset) || (names_edition && asked.edition == 0) ||
+        path.find('/') != std::string_view::npos) {
         return fail(Code::kNoSuchResource, "write /open/CODE/NAME or /open/CODE/editions/N/NAME");
     }
     return asked;
@@ -37,7 +41,8 @@ Result<OpenRequest> parse_open_request(std::string_view rest) {
 
 Status check_open_answer(const api::OpenFileAnswer& answer) {
     const Code code = find_code(answer.code()).value_or(Code::kRefusedByLedger);
-    if (code == Code::kAccessNotOpen || code == Code::kEditionUnknown || code == Code::kAccessNoContent) {
+    if (code == Code::kAccessNotOpen || code == Code::kEditionUnknown ||
+        code == Code::kAccessNoContent) {
         return fail(Code::kNoSuchResource, "no open file has this address");
     }
     if (answer.gone() && answer.newest() != answer.edition()) {
@@ -47,7 +52,8 @@ Status check_open_answer(const api::OpenFileAnswer& answer) {
 }
 
 std::string attachment_named(const std::string& name) {
-    return fmt::format("attachment; filename=\"{0}\"; filename*=UTF-8''{0}", client::encode_segment(name));
+    return fmt::format("attachment; filename=\"{0}\"; filename*=UTF-8''{0}",
+                       client::encode_segment(name));
 }
 
 bool has_edition_already(const ServerRequest& request, const std::string& tag) {
@@ -55,9 +61,11 @@ bool has_edition_already(const ServerRequest& request, const std::string& tag) {
     return known == "*" || known.find(tag) != std::string::npos;
 }
 
-std::optional<client::ByteRange> wanted_range(const ServerRequest& request, const std::string& tag, std::uint64_t size) {
+std::optional<client::ByteRange> wanted_range(const ServerRequest& request, const std::string& tag,
+                                              std::uint64_t size) {
     std::string_view rest = request.header("Range");
-    if (request.method != "GET" || client::take_until(rest, "=") != "bytes" || rest.find('-') == std::string_view::npos ||
+    if (request.method != "GET" || client::take_until(rest, "=") != "bytes" ||
+        rest.find('-') == std::string_view::npos ||
         (request.has_header("If-Range") && request.header("If-Range") != tag)) {
         return std::nullopt;
     }

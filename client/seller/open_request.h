@@ -40,6 +40,7 @@ std::string attachment_named(const std::string& name);
 // Whether If-None-Match names the tag (RFC 9110 section 13.1.2).
 bool has_edition_already(const ServerRequest& request, const std::string& tag);
 // Nothing means the whole file, also for several ranges or an If-Range that names another tag (RFC 9110 section 14.2).
-std::optional<client::ByteRange> wanted_range(const ServerRequest& request, const std::string& tag, std::uint64_t size);
+std::optional<client::ByteRange> wanted_range(const ServerRequest& request, const std::string& tag,
+                                              std::uint64_t size);
 
 }  // namespace sanquan::seller

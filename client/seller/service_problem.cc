@@ -19,7 +19,8 @@ unsigned delivery_status(Code code) {
         {Code::kRangeInvalid, 416},     {Code::kRateLimited, 429},
         {Code::kCallFailed, 502},       {Code::kEditionNotServed, 404},
         {Code::kHostQuotaFull, 413},    {Code::kWrongContent, 409},
-        {Code::kTooLong, 413}, {Code::kEditionReplaced, 410}, {Code::kEditionWithdrawn, 410}, {Code::kProvisionEnded, 410}};
+        {Code::kTooLong, 413},          {Code::kEditionReplaced, 410},
+        {Code::kEditionWithdrawn, 410}, {Code::kProvisionEnded, 410}};
     if (const auto found = statuses.find(code); found != statuses.end()) {
         return found->second;
     }

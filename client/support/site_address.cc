@@ -10,7 +10,9 @@ namespace sanquan::inline support {
 
 std::filesystem::path profile_home(const Session& session) {
     std::error_code ignored;
-    return std::filesystem::is_directory(session.profile_dir, ignored) ? session.profile_dir : session.profile_dir.parent_path();
+    return std::filesystem::is_directory(session.profile_dir, ignored)
+               ? session.profile_dir
+               : session.profile_dir.parent_path();
 }
 
 std::string load_site_address(const Session& session) {

@@ -165,7 +165,8 @@ Result<std::unique_ptr<Ledger>> connect_ledger(Session& session, const std::stri
 Result<std::unique_ptr<Ledger>> visit_ledger(Session& session, std::chrono::milliseconds patience) {
     SANQUAN_TRY_ASSIGN(const auto* profile, session.profile());
     SANQUAN_TRY_ASSIGN(auto nodes, open_ledger(session, ""));
-    return std::make_unique<NodeLedger>(session, std::move(nodes), Member{profile->chain, {}}, patience);
+    return std::make_unique<NodeLedger>(session, std::move(nodes), Member{profile->chain, {}},
+                                        patience);
 }
 
 }  // namespace sanquan::trade

@@ -20,16 +20,24 @@ constexpr std::chrono::seconds kDownloadReportWait{10};
 Result<std::string> ask_for_report(const Member& member, SellerLink& link, const Service& service) {
     const auto deadline = std::chrono::steady_clock::now() + kDownloadReportWait;
     std::string body;
-    const TransferHooks hooks{
-        [](unsigned, const HeaderOf&) { return Status(); },
-        [&](ByteView piece) {
-            return body.append(piece).size() <= kDownloadReportBytesMax ? Status() : fail(Code::kSellerAnswerInvalid, "its answer is too long");
-        },
-        [&] { return std::chrono::steady_clock::now() < deadline ? Status() : fail(Code::kSellerUnreachable, service.address); }};
+    const TransferHooks hooks{[](unsigned, const HeaderOf&) { return Status(); },
+                              [&](ByteView piece) {
+                                  return body.append(piece).size() <= kDownloadReportBytesMax
+                                             ? Status()
+                                             : fail(Code::kSellerAnswerInvalid,
+                                                    "its answer is too long");
+                              },
+                              [&] {
+                                  return std::chrono::steady_clock::now() < deadline
+                                             ? Status()
+                                             : fail(Code::kSellerUnreachable, service.address);
+                              }};
     const auto ask = [&](TimeMs time) -> Result<client::HttpResponse> {
         client::HttpRequest request;
         request.target = std::string(seller::kDownloadsPath) + member.id;
-        SANQUAN_TRY_ASSIGN(const auto signature, client::sign_download(member.chain.id, {member.id, request.target, {}}, *member.key, time));
+        SANQUAN_TRY_ASSIGN(const auto signature,
+                           client::sign_download(member.chain.id, {member.id, request.target, {}},
+                                                 *member.key, time));
         request.headers.emplace_back("Authorization", signature);
         return link.transfer(service, request, hooks);
     };
@@ -37,24 +45,30 @@ Result<std::string> ask_for_report(const Member& member, SellerLink& link, const
     if (const auto time = client::time_of_stale_refusal(response)) {
         SANQUAN_TRY_ASSIGN(response, ask(*time));
     }
-    return body.empty() ? tl::unexpected(service_refusal(service, response)) : Result<std::string>(body);
+    return body.empty() ? tl::unexpected(service_refusal(service, response))
+                        : Result<std::string>(body);
 }
 
 }  // namespace
 
-Result<std::string> load_open_address(const Session& session, Ledger& ledger, const std::string& asset) {
-    SANQUAN_TRY_ASSIGN(const auto file, api::OpenFileAnswer::read(ledger.get(seller::OpenRequest{asset}.node_target())));
+Result<std::string> load_open_address(const Session& session, Ledger& ledger,
+                                      const std::string& asset) {
+    SANQUAN_TRY_ASSIGN(const auto file, api::OpenFileAnswer::read(
+                                            ledger.get(seller::OpenRequest{asset}.node_target())));
     const std::string site = file.portal().empty() ? load_site_address(session) : file.portal();
     return site.empty() || file.path().empty() ? file.url() : site + file.path();
 }
 
-Result<std::map<std::string, ReportedDownloads>> load_reported_downloads(Ledger& ledger, SellerLink& link) {
+Result<std::map<std::string, ReportedDownloads>> load_reported_downloads(Ledger& ledger,
+                                                                         SellerLink& link) {
     const Member& member = ledger.member();
-    SANQUAN_TRY_ASSIGN(const auto published, api::ServiceAnswer::read(ledger.get("/v1/services/" + member.id)));
+    SANQUAN_TRY_ASSIGN(const auto published,
+                       api::ServiceAnswer::read(ledger.get("/v1/services/" + member.id)));
     if (published.service().empty()) {
         return fail(Code::kNoService, member.id);
     }
-    SANQUAN_TRY_ASSIGN(const auto body, ask_for_report(member, link, read_service(member.id, published.service())));
+    SANQUAN_TRY_ASSIGN(const auto body,
+                       ask_for_report(member, link, read_service(member.id, published.service())));
     const auto parsed = parse_strict_json(body, kDownloadReportBytesMax);
     if (!parsed || !parsed->is_object()) {
         return fail(Code::kSellerAnswerInvalid);
@@ -62,7 +76,8 @@ Result<std::map<std::string, ReportedDownloads>> load_reported_downloads(Ledger&
     SANQUAN_TRY_ASSIGN(const auto page, api::ReportedDownloadPage::read(parsed->get_object()));
     std::map<std::string, ReportedDownloads> reported;
     for (const auto& row : page.assets()) {
-        ReportedDownloads& counted = reported[row.asset()] = {row.downloads(), TimeMs{row.last_ms()}};
+        ReportedDownloads& counted =
+            reported[row.asset()] = {row.downloads(), TimeMs{row.last_ms()}};
         for (const auto& holder : row.holders()) {
             counted.by_holder[holder.organisation()] = holder.downloads();
         }

@@ -13,7 +13,8 @@ namespace sanquan::trade {
 
 // The lasting address of the newest edition: at the portal that the ledger or the profile names, or else at the service.
 // It is empty until the dataset is open.
-Result<std::string> load_open_address(const Session& session, Ledger& ledger, const std::string& asset);
+Result<std::string> load_open_address(const Session& session, Ledger& ledger,
+                                      const std::string& asset);
 
 struct ReportedDownloads {
     std::uint64_t total = 0;
@@ -22,6 +23,7 @@ struct ReportedDownloads {
 };
 
 // By asset, as the member's service or host has counted them. kNoService, and the codes of SellerLink.
-Result<std::map<std::string, ReportedDownloads>> load_reported_downloads(Ledger& ledger, SellerLink& link);
+Result<std::map<std::string, ReportedDownloads>> load_reported_downloads(Ledger& ledger,
+                                                                         SellerLink& link);
 
 }  // namespace sanquan::trade

@@ -84,7 +84,9 @@ Status fetch_folder(Context& context, const FetchFlags& flags, trade::Buyer& buy
 Status check_output_fits(const Context& context, const FetchFlags& flags, bool is_folder) {
     // SECURITY: a name that the provider chose must never replace one of the user's files.
     if (flags.out.empty() && flags.overwrite) {
-        return fail(Code::kBadRequest, context.say("--overwrite needs the file's name; give it with -o", "使用 --overwrite 时，请用 -o 指定文件名"));
+        return fail(Code::kBadRequest,
+                    context.say("--overwrite needs the file's name; give it with -o",
+                                "使用 --overwrite 时，请用 -o 指定文件名"));
     }
     if (is_folder && flags.edition != 0) {
         return fail(Code::kBadRequest,
@@ -100,17 +102,26 @@ Status check_output_fits(const Context& context, const FetchFlags& flags, bool i
 }
 
 // Data on application is not for sale, so the usual advice would mislead.
-std::string applicant_advice(const Context& context, const FetchFlags& flags, const api::Provision& provision) {
+std::string applicant_advice(const Context& context, const FetchFlags& flags,
+                             const api::Provision& provision) {
     using Standing = api::DataApplicationStatus;
     const auto application = provision.application();
     if (application.status() == Standing::kOpen || application.status() == Standing::kOverdue) {
-        return context.say("your application has no answer yet; the provider's deadline is {0}", "本方的申请尚未得到答复；提供方的答复期限为 {0}",
+        return context.say("your application has no answer yet; the provider's deadline is {0}",
+                           "本方的申请尚未得到答复；提供方的答复期限为 {0}",
                            time_text(TimeMs{application.due_ms()}, context.zone));
     }
-    const std::string refusal = application.status() == Standing::kRefused
-        ? context.say("the provider refused your application: {0}\n  ", "提供方拒绝了本方的申请：{0}\n  ", visible(application.answer_reason())) : "";
-    return refusal + context.say("To ask the provider for this data:\n    sanquan apply {0} --purpose PURPOSE --reason REASON{1}",
-                                 "如需向提供方申请该数据：\n    sanquan apply {0} --purpose 用途 --reason 理由{1}", visible(provision.asset()), flag_with("as", flags.as));
+    const std::string refusal =
+        application.status() == Standing::kRefused
+            ? context.say("the provider refused your application: {0}\n  ",
+                          "提供方拒绝了本方的申请：{0}\n  ", visible(application.answer_reason()))
+            : "";
+    return refusal +
+           context.say(
+               "To ask the provider for this data:\n    sanquan apply {0} --purpose PURPOSE "
+               "--reason REASON{1}",
+               "如需向提供方申请该数据：\n    sanquan apply {0} --purpose 用途 --reason 理由{1}",
+               visible(provision.asset()), flag_with("as", flags.as));
 }
 
 Status run_fetch(Context& context, FetchFlags& flags, trade::Buyer& buyer) {
@@ -139,7 +150,8 @@ Status run_fetch(Context& context, FetchFlags& flags, trade::Buyer& buyer) {
     const auto asset = trade::find_asset_of(buyer, flags.what);
     if (const auto provision = asset ? trade::find_provision_of(buyer, *asset) : api::Provision();
         !provision.empty() && provision.way_text() != "open") {
-        return fail(code == Code::kAccessNotOpen ? Code::kAccessOnApplication : code, applicant_advice(context, flags, provision));
+        return fail(code == Code::kAccessNotOpen ? Code::kAccessOnApplication : code,
+                    applicant_advice(context, flags, provision));
     }
     return asset ? with_renewal_advice(context, buyer, flags, *asset, fetched.error()) : fetched;
 }
@@ -170,7 +182,8 @@ void add_fetch(Subcommand& app, Context& context) {
     command->get_option("--as")->required(false);
     command->get_option("--out")->required(false);
     command->add_options({
-        {"--check", &flags->checked_file, "Only check that this file is a registered edition", "不下载，只核对该文件是否为登记的版次", not_with("--out")},
+        {"--check", &flags->checked_file, "Only check that this file is a registered edition",
+         "不下载，只核对该文件是否为登记的版次", not_with("--out")},
         {"--edition", &flags->edition, "This edition (default: the newest that you may have)",
          "指定版次（默认为本方可获得的最新版次）", from_to(1U, UINT32_MAX - 1)},
         {"--follow", &flags->follows, "Keep running, and fetch each edition as it appears",

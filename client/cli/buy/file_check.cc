@@ -14,32 +14,48 @@ namespace {
 
 std::string edition_standing_text(const Context& context, const trade::Edition& edition) {
     if (edition.record.replaced_by() != 0) {
-        return context.say("Edition {0} has since corrected it.\n", "该版次已由第 {0} 版更正。\n", edition.record.replaced_by());
+        return context.say("Edition {0} has since corrected it.\n", "该版次已由第 {0} 版更正。\n",
+                           edition.record.replaced_by());
     }
     if (edition.record.withdrawn_ms() != 0) {
         return context.say("Its provider has since withdrawn it.\n", "提供方已撤回该版次。\n");
     }
-    return edition.state == Code::kOk ? "" : context.say("It cannot be downloaded at present: {0}\n", "该版次目前无法下载：{0}\n", text(edition.state));
+    return edition.state == Code::kOk
+               ? ""
+               : context.say("It cannot be downloaded at present: {0}\n",
+                             "该版次目前无法下载：{0}\n", text(edition.state));
 }
 
 }  // namespace
 
-Status check_downloaded_file(Context& context, trade::Buyer& buyer, const std::string& asset, const std::string& file) {
+Status check_downloaded_file(Context& context, trade::Buyer& buyer, const std::string& asset,
+                             const std::string& file) {
     std::string salt;
     std::ifstream(file + ".salt") >> std::setw(2 * kDigestBytes) >> salt;
-    SANQUAN_TRY_ASSIGN(const std::string digest, load_file_digest(context, file, from_hex(salt).value_or(Bytes())));
-    SANQUAN_TRY_ASSIGN(const auto edition, trade::find_edition_with(buyer, asset, from_hex(digest).value_or(Bytes())));
+    SANQUAN_TRY_ASSIGN(const std::string digest,
+                       load_file_digest(context, file, from_hex(salt).value_or(Bytes())));
+    SANQUAN_TRY_ASSIGN(const auto edition,
+                       trade::find_edition_with(buyer, asset, from_hex(digest).value_or(Bytes())));
     if (!edition) {
         return fail(Code::kWrongContent,
-                    context.say("{0} is no edition of this dataset. Saving it from a spreadsheet program changes it; `sanquan fetch {1}` gets the registered file",
-                                "{0} 不是该数据集的任何版次。用表格软件另存会改变文件；可用 `sanquan fetch {1}` 下载登记的文件", visible(file), visible(asset)));
+                    context.say("{0} is no edition of this dataset. Saving it from a spreadsheet "
+                                "program changes it; `sanquan fetch {1}` gets the registered file",
+                                "{0} 不是该数据集的任何版次。用表格软件另存会改变文件；可用 "
+                                "`sanquan fetch {1}` 下载登记的文件",
+                                visible(file), visible(asset)));
     }
     const wire::EditionRecord& record = edition->record;
     show(context,
-         {{"asset", asset}, {"file", file}, {"content", digest}, {"edition", record.number()}, {"state", text(edition->state)},
-          {"replaced_by", record.replaced_by()}, {"withdrawn", record.withdrawn_ms() != 0}},
-         context.say("{0} is the registered file: edition {1}, from {2}.\n", "{0} 与登记的文件一致：第 {1} 版，由 {2} 提供。\n",
-                     visible(file), record.number(), context.directory().organisation(record.publisher())) +
+         {{"asset", asset},
+          {"file", file},
+          {"content", digest},
+          {"edition", record.number()},
+          {"state", text(edition->state)},
+          {"replaced_by", record.replaced_by()},
+          {"withdrawn", record.withdrawn_ms() != 0}},
+         context.say("{0} is the registered file: edition {1}, from {2}.\n",
+                     "{0} 与登记的文件一致：第 {1} 版，由 {2} 提供。\n", visible(file),
+                     record.number(), context.directory().organisation(record.publisher())) +
              edition_standing_text(context, *edition));
     return {};
 }

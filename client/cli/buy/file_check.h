@@ -9,6 +9,7 @@
 namespace sanquan::cli::buy {
 
 // kWrongContent if the file is no edition of the asset.
-Status check_downloaded_file(Context& context, trade::Buyer& buyer, const std::string& asset, const std::string& file);
+Status check_downloaded_file(Context& context, trade::Buyer& buyer, const std::string& asset,
+                             const std::string& file);
 
 }  // namespace sanquan::cli::buy

@@ -9,7 +9,10 @@ namespace sanquan::cli::buy {
 
 Status run_as_buyer(Context& context, const BuyerFlags& flags,
                     const std::function<Status(trade::Buyer&)>& steps) {
-    SANQUAN_TRY_ASSIGN(const auto ledger, flags.admits_visitors && flags.as.empty() ? trade::visit_ledger(context, flags.patience) : trade::connect_ledger(context, flags.as, flags.patience));
+    SANQUAN_TRY_ASSIGN(const auto ledger,
+                       flags.admits_visitors&& flags.as.empty()
+                           ? trade::visit_ledger(context, flags.patience)
+                           : trade::connect_ledger(context, flags.as, flags.patience));
     const auto link = trade::make_seller_link();
     const CommandAdviser adviser(context, flags.as, ledger->member().id);
     trade::Buyer buyer{context, *ledger, *link, machine_time(), adviser, flags.patience};

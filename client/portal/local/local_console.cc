@@ -46,7 +46,8 @@ void answer_browser(const ConsoleFiles& files, NodeForwarder nodes, LocalDeliver
         const std::string path = request->path();
         const bool is_open_file = path.starts_with(seller::kOpenPath);
         if (!names_this_machine(*request) ||
-            !is_from_site(*request, "http://" + request->header("host"), is_open_file || files.contains(path))) {
+            !is_from_site(*request, "http://" + request->header("host"),
+                          is_open_file || files.contains(path))) {
             browser.refuse(403,
                            {Code::kForbidden, "open the address that `sanquan console` printed"});
         } else if ((path.starts_with(kDeliveryPath) || path.starts_with(kBankPath)) &&
@@ -63,7 +64,7 @@ void answer_browser(const ConsoleFiles& files, NodeForwarder nodes, LocalDeliver
         } else if (is_for_nodes(*request)) {
             nodes.forward(*request, browser);
         } else if (is_open_file) {
- sellers.forward_open(*request, nodes, browser);
+            sellers.forward_open(*request, nodes, browser);
         } else if (path.starts_with(kSellersPath)) {
             sellers.forward(*request, nodes, browser);
         } else {

@@ -50,8 +50,9 @@ Status HostSweeper::sweep(const std::stop_token& stop) {
     SANQUAN_TRY(ledger_.read_assets<api::HostedAssetPage>("", [&](const api::HostedAsset& row) {
         // A withdrawn dataset is kept as long as one that has left.
         if (row.code() != api::HostedAssetCode::kProvisionEnded) {
-        hosted[row.seller()][row.asset()] = row.code() == api::HostedAssetCode::kRawDataNotHosted;
-}
+            hosted[row.seller()][row.asset()] =
+                row.code() == api::HostedAssetCode::kRawDataNotHosted;
+        }
     }));
     for (const std::string& seller : desk_.files().load_sellers()) {
         const Status swept =

@@ -63,11 +63,14 @@ Result<Edition> load_edition(Buyer& buyer, const std::string& asset, std::uint32
     return read_edition(answer.edition());
 }
 
-Result<std::optional<Edition>> find_edition_with(Buyer& buyer, const std::string& asset, const Bytes& content) {
+Result<std::optional<Edition>> find_edition_with(Buyer& buyer, const std::string& asset,
+                                                 const Bytes& content) {
     std::string cursor;
     for (std::uint32_t before = UINT32_MAX;;) {
-        SANQUAN_TRY_ASSIGN(const auto page, load_editions(buyer, asset, "newest=true&limit=200" + cursor));
-        const auto found = std::ranges::find_if(page.editions, [&](const Edition& one) { return one.record.content() == content; });
+        SANQUAN_TRY_ASSIGN(const auto page,
+                           load_editions(buyer, asset, "newest=true&limit=200" + cursor));
+        const auto found = std::ranges::find_if(
+            page.editions, [&](const Edition& one) { return one.record.content() == content; });
         if (found != page.editions.end()) {
             return *found;
         }

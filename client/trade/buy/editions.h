@@ -51,7 +51,8 @@ Result<Edition> load_edition(Buyer& buyer, const std::string& asset, std::uint32
                              const std::string& grant = {});
 
 // The latest edition with this fingerprint.
-Result<std::optional<Edition>> find_edition_with(Buyer& buyer, const std::string& asset, const Bytes& content);
+Result<std::optional<Edition>> find_edition_with(Buyer& buyer, const std::string& asset,
+                                                 const Bytes& content);
 
 // Its cost does not depend on the number of editions.
 Result<SeriesHead> load_series_head(Buyer& buyer, const std::string& asset);

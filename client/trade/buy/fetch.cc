@@ -78,12 +78,17 @@ Result<Code> find_deeper_refusal(Buyer& buyer, const std::string& asset, Code co
 }
 
 Result<Access> find_visitors_access(Buyer& buyer, const Asking& asking, const std::string& asset) {
-    const auto file = api::OpenFileAnswer::read(buyer.ledger.get(seller::OpenRequest{asset, asking.edition}.node_target()));
+    const auto file = api::OpenFileAnswer::read(
+        buyer.ledger.get(seller::OpenRequest{asset, asking.edition}.node_target()));
     // An older node lacks the route.
-    if (file ? find_code(file->code()) == Code::kAccessNotOpen : file.error().code == Code::kNotFound) {
-        return fail(Code::kAuthenticationRequired,
-                    buyer.session.say("{0} is not open data, so it needs a member's key; name your organisation with --as",
-                                      "{0} 不是无条件开放的数据，须凭会员密钥下载；请用 --as 指定本方机构", asset));
+    if (file ? find_code(file->code()) == Code::kAccessNotOpen
+             : file.error().code == Code::kNotFound) {
+        return fail(
+            Code::kAuthenticationRequired,
+            buyer.session.say("{0} is not open data, so it needs a member's key; name your "
+                              "organisation with --as",
+                              "{0} 不是无条件开放的数据，须凭会员密钥下载；请用 --as 指定本方机构",
+                              asset));
     }
     SANQUAN_TRY(file);
     Access access;
@@ -98,8 +103,8 @@ Result<Access> find_visitors_access(Buyer& buyer, const Asking& asking, const st
 // Prefers a way that spends no use: the open channel, ownership, an unmetered licence, or a download that has begun.
 Result<Access> find_access_to_asset(Buyer& buyer, const Asking& asking, const std::string& code) {
     if (buyer.is_visitor()) {
- return find_visitors_access(buyer, asking, code);
-}
+        return find_visitors_access(buyer, asking, code);
+    }
     const std::string asset = "asset=" + client::percent_encode(code);
     // An owner's download must be signed, so the ledger offers it only for a key.
     const SigningKey* key = buyer.ledger.member().key;
@@ -135,8 +140,8 @@ Result<Access> find_access_to_asset(Buyer& buyer, const Asking& asking, const st
 
 Result<Access> find_access(Buyer& buyer, const Asking& asking, std::string what) {
     if (buyer.is_visitor()) {
- return find_visitors_access(buyer, asking, what);
-}
+        return find_visitors_access(buyer, asking, what);
+    }
     if (what.starts_with("L-")) {
         SANQUAN_TRY_ASSIGN(const Offer offer, load_offer(buyer, what));
         SANQUAN_TRY_ASSIGN(const auto own, load_own_purchase(buyer, what));
@@ -274,13 +279,15 @@ Status fetch_by(FetchReport& report, Buyer& buyer, const FetchOptions& options, 
 // An order that is named, or not settled yet, gives what it delivers.
 Result<std::optional<Edition>> find_later_edition(Buyer& buyer, const FetchOptions& options,
                                                   const Access& access) {
-    if (options.edition != 0 || buyer.is_visitor() || options.what.starts_with("O-") || !access.what.order.empty() ||
-        access.what.asset.empty() || lacks_licence(access.code)) {
+    if (options.edition != 0 || buyer.is_visitor() || options.what.starts_with("O-") ||
+        !access.what.order.empty() || access.what.asset.empty() || lacks_licence(access.code)) {
         return std::nullopt;
     }
-    SANQUAN_TRY_ASSIGN(auto newest, find_newest_edition(buyer, access.what.asset, access.what.grant));
+    SANQUAN_TRY_ASSIGN(auto newest,
+                       find_newest_edition(buyer, access.what.asset, access.what.grant));
     // A buyer keeps a withdrawn edition, but a recipient of provided data goes back to the one before.
-    if (newest && newest->record.withdrawn_ms() != 0 && find_provision_of(buyer, access.what.asset).held()) {
+    if (newest && newest->record.withdrawn_ms() != 0 &&
+        find_provision_of(buyer, access.what.asset).held()) {
         SANQUAN_TRY_ASSIGN(newest, find_newest_edition(buyer, access.what.asset, {}));
     }
     return newest && newest->record.content() != access.content ? newest : std::nullopt;
@@ -340,19 +347,23 @@ Result<std::string> find_asset_of(Buyer& buyer, const std::string& what) {
                                      : Result<std::string>(access.what.asset);
 }
 
-bool is_taken_back(Code code) { return code == Code::kEditionReplaced || code == Code::kEditionWithdrawn; }
+bool is_taken_back(Code code) {
+    return code == Code::kEditionReplaced || code == Code::kEditionWithdrawn;
+}
 
 api::Provision find_provision_of(Buyer& buyer, const std::string& asset) {
-    const auto answer = api::ProvisionAnswer::read(buyer.ledger.get("/v1/assets/" + client::encode_segment(asset) + "/provision"));
+    const auto answer = api::ProvisionAnswer::read(
+        buyer.ledger.get("/v1/assets/" + client::encode_segment(asset) + "/provision"));
     return answer ? answer->provision() : api::Provision();
 }
 
 Result<std::string> find_file_name(Buyer& buyer, const FetchOptions& options) {
     SANQUAN_TRY_ASSIGN(const std::string asset, find_asset_of(buyer, options.what));
     // Whoever may not read these names is told why by the fetch itself.
-    const auto edition = options.edition == 0
-        ? find_newest_edition(buyer, asset, {}).value_or(std::nullopt).value_or(Edition())
-        : load_edition(buyer, asset, options.edition).value_or(Edition());
+    const auto edition =
+        options.edition == 0
+            ? find_newest_edition(buyer, asset, {}).value_or(std::nullopt).value_or(Edition())
+            : load_edition(buyer, asset, options.edition).value_or(Edition());
     std::string name = edition.record.name();
     if (name.empty()) {
         name = find_provision_of(buyer, asset).file_name();

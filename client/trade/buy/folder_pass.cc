@@ -151,9 +151,9 @@ class FolderPass {
         one.edition = number;
         if (const Status fetched = fetch(buyer_, one, listener_).outcome; !fetched) {
             if (is_taken_back(fetched.error().code)) {
- state_.retry.remove(number);
- return {};
-}
+                state_.retry.remove(number);
+                return {};
+            }
             const Error error{fetched.error().code,
                               buyer_.session.say("edition {0}: {1}", "第 {0} 版：{1}", number,
                                                  fetched.error().context)};

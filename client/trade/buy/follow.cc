@@ -20,8 +20,9 @@ constexpr std::uint64_t kFirstRetryMs = 1'000;
 constexpr std::uint64_t kRenewBeforeMsMax = 3ULL * 86'400'000;
 
 bool ends_following(Code code) {
-    return lacks_licence(code) || code == Code::kOwnerHasNoDownload || code == Code::kProvisionEnded ||
-           code == Code::kOutputExists || code == Code::kBadRequest;
+    return lacks_licence(code) || code == Code::kOwnerHasNoDownload ||
+           code == Code::kProvisionEnded || code == Code::kOutputExists ||
+           code == Code::kBadRequest;
 }
 
 class Follower {

@@ -28,8 +28,8 @@ TimeMs time_of_answer(Buyer& buyer, const api::Stamp& stamp) {
 
 Result<Holding> load_holding(Buyer& buyer, const std::string& asset) {
     if (buyer.is_visitor()) {
- return Holding();
-}
+        return Holding();
+    }
     const auto answer = api::HoldingPage::read(
         buyer.ledger.get("/v1/holdings?asset=" + client::percent_encode(asset)));
     if (!answer) {

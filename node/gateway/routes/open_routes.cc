@@ -15,7 +15,8 @@
 namespace sanquan::node {
 namespace {
 
-Result<OpenFileFacts> find_asked_file(const ReadView& view, const contracts::BlockContext& block, const Call& call) {
+Result<OpenFileFacts> find_asked_file(const ReadView& view, const contracts::BlockContext& block,
+                                      const Call& call) {
     const auto edition = call.parameter("edition");
     if (const auto hex = call.parameter("content")) {
         const auto content = from_hex(*hex);
@@ -36,7 +37,8 @@ Result<Answer> show_open_file(const RouteContext& context, const Call& call) {
     const ReadView& view = *state.view;
     const auto block = present_block(state, context.ledger.chain(), call);
     SANQUAN_TRY_ASSIGN(const OpenFileFacts file, find_asked_file(view, block, call));
-    boost::json::object body{{"allowed", file.code == Code::kOk}, {"code", text(file.code)}, {"gone", file.is_gone}};
+    boost::json::object body{
+        {"allowed", file.code == Code::kOk}, {"code", text(file.code)}, {"gone", file.is_gone}};
     if (!file.seller.empty()) {
         const std::string portal = network_portal(context.ledger, view, block);
         const std::string origin = open_origin(view, block, file.seller, portal);
@@ -50,7 +52,8 @@ Result<Answer> show_open_file(const RouteContext& context, const Call& call) {
         body["edition_path"] = file.edition_path;
         body["portal"] = portal_of_seller(view, block, file.seller, portal);
         body["url"] = origin.empty() ? origin : origin + file.path;
-        if (const auto service = contracts::service_for(view, contracts::question_context(block), file.seller, call.value("code"))) {
+        if (const auto service = contracts::service_for(view, contracts::question_context(block),
+                                                        file.seller, call.value("code"))) {
             body["service"] = to_json(*service);
         }
     }

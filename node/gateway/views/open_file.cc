@@ -60,7 +60,9 @@ OpenFileFacts find_open_file(const ReadView& view, const contracts::BlockContext
         const Code refusal = contracts::decide_access(view, block, question).code;
         return {refusal, refusal == Code::kProvisionEnded};
     }
-    file.seller = question.asker = provision ? provision->provider : contracts::questions::terms_of_open_channel(view, code).seller;
+    file.seller = question.asker =
+        provision ? provision->provider
+                  : contracts::questions::terms_of_open_channel(view, code).seller;
     const contracts::Access newest = contracts::decide_access(view, block, question);
     file.newest = newest.terms ? newest.terms->edition : 0;
     file.edition = question.edition = edition == 0 ? file.newest : edition;
@@ -71,11 +73,14 @@ OpenFileFacts find_open_file(const ReadView& view, const contracts::BlockContext
     file.fingerprint = record->content();
     file.size = record->size();
     const std::string provided = provision ? provision->file : "";
-    const std::string lasting = harmless_file_name(provided.empty() ? record->name() : provided, code);
-    const std::string own = record->name().empty() ? lasting : harmless_file_name(record->name(), code);
+    const std::string lasting =
+        harmless_file_name(provided.empty() ? record->name() : provided, code);
+    const std::string own =
+        record->name().empty() ? lasting : harmless_file_name(record->name(), code);
     file.name = edition == 0 ? lasting : own;
     file.path = fmt::format("/open/{}/{}", code, as_path_segment(lasting));
-    file.edition_path = fmt::format("/open/{}/editions/{}/{}", code, file.edition, as_path_segment(own));
+    file.edition_path =
+        fmt::format("/open/{}/editions/{}/{}", code, file.edition, as_path_segment(own));
     file.code = edition == 0 ? newest.code : contracts::decide_access(view, block, question).code;
     // Before rules version 6, the ledger only says that such an edition is not included.
     file.is_gone = record->withdrawn_ms() != 0 || record->replaced_ms() != 0;
@@ -92,7 +97,8 @@ OpenFileFacts find_open_content(const ReadView& view, const contracts::BlockCont
         return newest;
     }
     const std::uint32_t number = contracts::edition_with(view, code, content);
-    return number == 0 ? OpenFileFacts{Code::kWrongContent} : find_open_file(view, block, code, number);
+    return number == 0 ? OpenFileFacts{Code::kWrongContent}
+                       : find_open_file(view, block, code, number);
 }
 
 std::string network_portal(const LedgerService& ledger, const ReadView& view,
@@ -112,7 +118,9 @@ std::string network_portal(const LedgerService& ledger, const ReadView& view,
 std::string portal_of_seller(const ReadView& view, const contracts::BlockContext& block,
                              const std::string& seller, const std::string& usual_portal) {
     const auto chosen = contracts::chosen_host(view, seller);
-    const auto offer = chosen ? contracts::standing_offer(view, contracts::question_context(block), chosen->host()) : nullptr;
+    const auto offer =
+        chosen ? contracts::standing_offer(view, contracts::question_context(block), chosen->host())
+               : nullptr;
     return offer && !offer->portal().empty() ? origin_of_portal(offer->portal()) : usual_portal;
 }
 

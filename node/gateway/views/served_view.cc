@@ -49,8 +49,10 @@ bool owes_sold_files(const ReadView& view, TimeMs now, const std::string& seller
 }
 
 // Its server then reports a missing file, so that the dataset no longer counts as obtainable.
-bool owes_provided_files(const ReadView& view, const contracts::BlockContext& block, const std::string& seller, const std::string& code) {
-    const auto provision = contracts::find_provision(view, contracts::question_context(block), code);
+bool owes_provided_files(const ReadView& view, const contracts::BlockContext& block,
+                         const std::string& seller, const std::string& code) {
+    const auto provision =
+        contracts::find_provision(view, contracts::question_context(block), code);
     return provision && provision->in_force && provision->provider == seller;
 }
 
@@ -93,7 +95,8 @@ json::object served_asset_json(const StateSnapshot& state, const contracts::Bloc
     json::object shown{
         {"asset", code},
         {"listed", is_listed},
-        {"owed", is_listed || owes_sold_files(*state.view, block.time, seller, code, listings) || owes_provided_files(*state.view, block, seller, code)},
+        {"owed", is_listed || owes_sold_files(*state.view, block.time, seller, code, listings) ||
+                     owes_provided_files(*state.view, block, seller, code)},
         {"sold", grants && (grants->usage_until_ms() != 0 || grants->sold_until_ms() != 0 ||
                             grants->open_deliveries() != 0)}};
     if (listings.empty()) {

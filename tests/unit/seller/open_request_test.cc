@@ -15,18 +15,22 @@ namespace {
 
 std::string range_text(HeaderList headers) {
     const auto range = wanted_range({"", "GET", "/", std::move(headers)}, "\"a\"", 100);
-    return range ? std::to_string(range->first) + '-' + std::to_string(range->last.value_or(99)) : "whole";
+    return range ? std::to_string(range->first) + '-' + std::to_string(range->last.value_or(99))
+                 : "whole";
 }
 
 TEST_CASE("an open address passes on only its asset and edition") {
     CHECK(parse_open_request("A1/x.html?from=chat")->service_target() == "/v1/open/A1/file");
     CHECK(parse_open_request("A1/editions")->edition == 0);
-    CHECK(parse_open_request("A1/editions/7/x?preview")->service_target() == "/v1/open/A1/editions/7/file?preview");
-    for (const char* rest : {"", "../x", "A%2F/x", "A1/../../metrics", "A1/editions/0/x", "A1/editions/4294967296/x", "A1/editions/x"}) {
+    CHECK(parse_open_request("A1/editions/7/x?preview")->service_target() ==
+          "/v1/open/A1/editions/7/file?preview");
+    for (const char* rest : {"", "../x", "A%2F/x", "A1/../../metrics", "A1/editions/0/x",
+                             "A1/editions/4294967296/x", "A1/editions/x"}) {
         INFO(rest);
         CHECK_FALSE(parse_open_request(rest).has_value());
     }
-    CHECK(attachment_named("a\"\r\n") == "attachment; filename=\"a%22%0D%0A\"; filename*=UTF-8''a%22%0D%0A");
+    CHECK(attachment_named("a\"\r\n") ==
+          "attachment; filename=\"a%22%0D%0A\"; filename*=UTF-8''a%22%0D%0A");
 }
 
 TEST_CASE("a visitor gets one range of the edition that it has begun") {
