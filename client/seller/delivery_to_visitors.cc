@@ -23,7 +23,7 @@ Result<ServerResponse> DeliveryService::answer_visitor(Attempt& attempt) {
     const ServerRequest& request = attempt.request;
     AccessQuestion& question = attempt.parts.question;
     // A portal's visitors share its address with its buyers, whose budget they must not use up.
-    const std::string visitor = "open " + request.peer;
+    const std::string visitor = "open/" + request.peer;
     SANQUAN_TRY(limits_.take_request(visitor, nullptr, attempt.parts.logged.received));
     SANQUAN_TRY_ASSIGN(
         const auto asked,

@@ -107,4 +107,48 @@ def open_files(bin_dir: str) -> None:
             expect("a visitor's rate is limited", any(portal.ask("/open/", status=None).status == 429 for _ in range(2_000)))
 
 
-CASES = [open_files]
+def provide_series(trade: Trade, title: str, data: bytes, *flags: str) -> str:
+    (trade.home(SELLER) / f"{title}.csv").write_bytes(data)
+    words = ("provide", f"{title}.csv", "--title", title, "--sector", "Tourism", "--source", "public", "--updates", "daily", "--host", HOST, "--yes")
+    for _ in range(5):
+        [dataset] = trade.answer(SELLER, *words, *flags)["datasets"]
+        if dataset["provided"]:
+            return str(dataset["asset"])
+        for office in ("secrecy-authority", "sector-authority"):
+            trade.run(office, "approve", "--all", "--from", trade.id_of(SELLER), "--yes", code=None)
+    raise AssertionError(f"it is not provided: {dataset}")
+
+
+def applicant_gets_editions(trade: Trade) -> None:
+    asset, home = provide_series(trade, "Hotels", SECOND, "--on-application", "--conditions", "For research"), trade.home(BUYER)
+    expect("a member is told to apply", "sanquan apply" in trade.refused("ACCESS_ON_APPLICATION", BUYER, "fetch", "Hotels"))
+    trade.run(BUYER, "apply", asset, "--purpose", "research", "--reason", "A study", "--yes")
+    expect("and then the deadline", "deadline" in trade.refused("ACCESS_ON_APPLICATION", BUYER, "fetch", "Hotels"))
+    trade.run(SELLER, "approve", "--all", "--from", trade.id_of(BUYER), "--yes")
+    trade.run(BUYER, "fetch", "Hotels")
+    expect("the file keeps its name", (home / "Hotels.csv").read_bytes() == SECOND)
+    for number, data, flags in ((2, CORRECTED, ("--replaces", "1")), (3, SECOND + b"Hill,1\n", ())):
+        (trade.home(SELLER) / "Hotels.csv").write_bytes(data)
+        trade.run(SELLER, "publish", asset, "Hotels.csv", *flags)
+        trade.run("secrecy-authority", "approve", f"{asset}/{number}", "--yes")
+    trade.run(BUYER, "fetch", "Hotels", "-o", "all/")
+    expect("a folder gets all but the corrected one", len(list(home.glob("all/0*"))) == 2)
+    trade.run(SELLER, "edition", "withdraw", asset, "3", "--reason", "miscounted")
+    expect("a withdrawn edition is passed over", trade.answer(BUYER, "fetch", "Hotels", "-o", "new.csv")["edition"] == 2)
+
+
+def provided_files(bin_dir: str) -> None:
+    """An opening that ends, and the editions of data on application."""
+    with Trade(bin_dir) as trade:
+        host = trade.serve("--host", "--keep-after-leaving", "2s", alias=HOST)
+        asset = provide_series(trade, "Spots", FIRST, "--open")
+        [copy] = trade.home(HOST).rglob(f"editions/{asset}/{hashlib.sha256(FIRST).hexdigest()}")
+        with running_portal(trade, f'private_services = ["{host.address}"]') as portal:
+            expect("raw public data comes from the host", portal.ask(f"/open/{asset}/Spots.csv").body == FIRST)
+            trade.run(SELLER, "provide", "--withdraw", asset, "--yes")
+            portal.ask(f"/open/{asset}/Spots.csv", status=410)
+        applicant_gets_editions(trade)
+        wait_for("the host lets the withdrawn copy go in the end", lambda: not copy.exists())
+
+
+CASES = [open_files, provided_files]
