@@ -202,7 +202,7 @@ def read_everything(api, market):
             "/v1/steps", "/v1/steps?part=seller",
             "/v1/assets?q=&facets=true", "/v1/catalogue", "/v1/catalogue?format=dcat-us", "/v1/catalogue/entries",
             f"/v1/assets/{asset}/provision", f"/v1/assets/{asset}/holders", "/v1/provisions", "/v1/applications",
-            "/v1/shop?way=all", "/v1/catalogue?format=dcat-ap",
+            "/v1/shop?way=all", "/v1/catalogue?format=dcat-ap", f"/v1/open/{asset}",
             f"/v1/catalogue/datasets/{asset}",
             "/v1/waiting", "/v1/waiting?limit=1&q=a&order=desc", "/v1/market/complaints", f"/v1/stops?subject=asset/{asset}",
             f"/v1/assets/{asset}/trace", f"/v1/contents/{'0' * 64}",
