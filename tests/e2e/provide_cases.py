@@ -1,8 +1,11 @@
 """`sanquan provide` for an office without a server. tests/unit/import/offer_table_test.cc has the spellings of an inventory."""
 
+import pathlib
+import tempfile
 from typing import Any
 
 from network import expect, wait_for
+from prune_cases import write_plan
 from trade_fixture import Trade
 
 OFFICE, NEIGHBOUR, HOST = "tourism-bureau", "transport-bureau", "data-exchange"
@@ -29,7 +32,10 @@ def write_inventory(trade: Trade, name: str, count: int) -> None:
 
 def approve_all(trade: Trade) -> None:
     for office in ("secrecy-authority", "sector-authority"):
-        trade.run(office, "approve", "--all", "--from", OFFICE, "--yes")
+        done = trade.run(office, "approve", "--all", "--from", OFFICE, "--yes", code=None)
+        told = done.stdout + done.stderr
+        # A waiting provider may sign its inspection while the office looks.
+        expect(f"{office} approves: {told}", done.returncode == 0 or "CASE_CHANGED" in told)
 
 
 def settle(trade: Trade, *command: str) -> list[dict[str, Any]]:
@@ -81,4 +87,25 @@ def provide_inventory(bin_dir: str) -> None:
         wait_for("--again restores both", lambda: fetched(2) and fetched(3))
 
 
-CASES = [provide_inventory]
+def provide_in_rounds(bin_dir: str) -> None:
+    """One waiting command takes a table through a quota that is smaller than it."""
+    with tempfile.TemporaryDirectory() as folder:
+        plan = write_plan(bin_dir, pathlib.Path(folder))
+        plan.write_text('parameters = { "quota.uncertified_assets_max" = 2 }\n' + plan.read_text())
+        with Trade(bin_dir, plan=plan) as trade:
+            enter_parties(trade)
+            write_inventory(trade, "spots", 5)
+            log = pathlib.Path(folder) / "provide.log"
+            waiting = trade.start(OFFICE, *INVENTORY, "--wait", log=log)
+
+            def has_ended() -> bool:
+                approve_all(trade)
+                return waiting.poll() is not None
+
+            wait_for("the command ends", has_ended, seconds=120, poll_seconds=1)
+            told = log.read_text()
+            expect(f"three rows follow later: {told}", "3  wait for a later round" in told and "5 of 5 datasets are provided" in told)
+            expect(f"it fits one screen: {told}", waiting.returncode == 0 and told.count("\n") <= 24)
+
+
+CASES = [provide_inventory, provide_in_rounds]

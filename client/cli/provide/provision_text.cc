@@ -134,7 +134,10 @@ std::set<std::string> awaited_lines(Context& context, const std::string& as,
                             "  其他签署方须签署待签文件，可用 `sanquan waiting` 查看。\n"));
         } else if (!sale.is_stuck()) {
             for (const api::SaleStep& step : open_steps(sale.way.answer)) {
-                if (step.state() != api::SaleStepState::kLater && step.step() != "serve") {
+                // The run signs the consents itself, together with the stages.
+                const bool is_own =
+                    step.step() == "serve" || step.step() == "consent" || step.step() == "share";
+                if (step.state() != api::SaleStepState::kLater && !is_own) {
                     lines.insert(awaited_step_line(context, as, step));
                 }
             }

@@ -134,8 +134,8 @@ void add_series_lines(const Context& context, const trade::Sale& sale, PreviewLi
         lines.emplace_back(
             context.say("updates", "更新频率"),
             sale.terms.frequency.starts_with("R/") || sale.terms.frequency == kWorkingDaysFrequency
-                ? context.say("{0} ({1}); buyers see whether editions come on time",
-                              "{0}（{1}）；买方可看到各版次是否按时发布",
+                ? context.say("{0} ({1}); its users see whether editions come on time",
+                              "{0}（{1}）；使用方可看到各版次是否按时发布",
                               visible(sale.options.updates.text), sale.terms.frequency)
                 : context.say("at no promised times", "不定期，不承诺发布时间"));
     }

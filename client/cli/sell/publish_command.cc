@@ -211,9 +211,9 @@ std::string calendar_remarks(const Context& context, const Publication& done) {
     std::string said;
     if (done.same_period_as != 0) {
         said += context.say(
-            "Its period already has edition {0}, so buyers get both files. A correction needs "
+            "Its period already has edition {0}, so both files are delivered. A correction needs "
             "--replaces {0}.\n",
-            "该周期已有第 {0} 版，买方将获得两份文件。如属更正，须使用 --replaces {0}。\n",
+            "该周期已有第 {0} 版，两份文件都会交付。如属更正，须使用 --replaces {0}。\n",
             done.same_period_as);
     }
     if (done.older_than != 0) {
