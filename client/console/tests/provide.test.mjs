@@ -9,8 +9,8 @@ import { startStage } from './stage.mjs';
 import { Story } from './story.mjs';
 
 const [BUREAU, NEIGHBOUR, FERRY] = ['X-TOURISM', 'X-TRANSPORT', 'X-FERRY'];
-const SPOTS = fileOf('景点.csv', 'spot,visits\n石林,120\n<b>Lake</b>,80\n');
-const CORRECTED = fileOf('景点.csv', 'spot,visits\n石林,125\n');
+const SPOTS = fileOf('scenic spots.csv', 'spot,visits\n石林,120\n<b>Lake</b>,80\n');
+const CORRECTED = fileOf('scenic spots.csv', 'spot,visits\n石林,125\n');
 const [HOTELS, GUIDES] = [fileOf('hotels.csv', 'hotel,beds\nPine,40\n'), fileOf('guides.csv', 'town,guides\nDali,9\n')];
 const INVENTORY = fileOf(
   'inventory.csv',

@@ -11,6 +11,7 @@ import { notInspectedText, type Inspection } from './result';
 import { loadInspections } from './signed';
 
 const { code, asset, file, isOffice } = defineProps<{
+  isProvided?: boolean;
   code: string;
   asset: Pick<api.Asset['asset'], 'source_class' | 'desensitised'>;
   /** By default, the one that a buyer would get now. */
@@ -67,7 +68,7 @@ const actionsFor = (found: api.FileInspections) => [
 </script>
 
 <template>
-  <InspectionCard v-if="loaded.data?.file" :inspections="loaded.data">
+  <InspectionCard v-if="loaded.data?.file" :inspections="loaded.data" :is-provided="isProvided">
     <ActionButtons
       v-if="loaded.data.may_sign && (isOffice || may('sell') || may('publish'))"
       :actions="actionsFor(loaded.data)"

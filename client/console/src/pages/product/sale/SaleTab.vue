@@ -49,7 +49,12 @@ watch(
           :takes-applications="way.provision.way !== 'open'"
         />
         <HolderList v-else-if="hasRules6() && way.owners.includes(myId())" :code="code" />
-        <AssetInspection v-if="isSeller || way.owners.includes(myId())" :code="code" :asset="way.asset" />
+        <AssetInspection
+          v-if="isSeller || way.owners.includes(myId())"
+          :code="code"
+          :asset="way.asset"
+          :is-provided="Boolean(way.provision)"
+        />
       </div>
       <div v-if="hasServices && content" class="stack">
         <NoticeBar v-if="failure" kind="bad">{{ failure }}</NoticeBar>
