@@ -6,6 +6,7 @@ from .calls import Calls
 from .licences import Licences
 from .network import code_of, facts_of
 from .progress import bold
+from .public_data import PublicData
 from .sealed import SealedSale
 from .subscription import Subscription
 from .waiting import wait_for_block_time
@@ -211,6 +212,10 @@ def refuse(stage, step, figures):
     explained = [result for _, result in told.shown if refusals.is_explained(result)]
     figures["denials_explained"] = len(explained)
     figures["denial_kinds"] = len({result["code"] for result in explained})
+
+
+def provide(stage, step, figures):
+    PublicData(stage).play(step, figures)
 
 
 def production_chain(stage, step, figures):

@@ -55,6 +55,9 @@ CHAPTERS = (
     Chapter(chapters.refuse, ("What the rules refuse, and why", "违规操作及拒绝理由"), (
         "{denial_kinds} kinds of refusal each name the rule, the facts and what would pass.",
         "{denial_kinds} 种拒绝均写明规则、判定依据和通过条件。")),
+    Chapter(chapters.provide, ("Public data reaches the public", "公共数据开放与共享"), (
+        "{datasets_provided} files arrived: by a plain link, on application, and at another office.",
+        "{datasets_provided} 份文件分别经公开链接、申请获批和部门共享送达。")),
     Chapter(chapters.production_chain, ("A production chain enforces full notice periods", "生产链执行完整的公示期"), (
         "It counts in working days, so it refused {production_refusals} steps that came too early.",
         "期限按工作日计算，{production_refusals} 项操作因期限未到被拒绝。")),

@@ -43,11 +43,15 @@ def claim_owners(network, story, imported):
         record = imported[identifier]
         story.sources.append(record["asset"])
         story.owners.append(record["owner_id"])
-    keys = network.key_registrations(story.owners)
+    claim(network, story.owners)
+
+
+def claim(network, owners):
+    keys = network.key_registrations(owners)
     network.accept(cast.INFORMATISATION, [
         {"claim_organisation": {"id": owner, "keys": [keys[owner]], "threshold": 1,
                                 "evidence": digest(f"registration documents of {owner}")}}
-        for owner in story.owners], also=cast.LEADING_GROUP[:1])
+        for owner in owners], also=cast.LEADING_GROUP[:1])
 
 
 def certify(network, assets):

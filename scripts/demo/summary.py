@@ -13,7 +13,7 @@ EXACT = {
     "validators": 4, "audit_nodes": 1, "state_roots_equal": True,
     "voucher_verified": True, "tampered_voucher_refused": True, "kill9_lost_transactions": 0,
     "licence_listings": 50, "trades_not_admitted": 0, "requirement_refused": "price-quality",
-    "calls_paid": 250, "sealed_settled": 1, "sealed_refunded": 1, "editions_published": 4, "editions_received": 4,
+    "datasets_provided": 3, "calls_paid": 250, "sealed_settled": 1, "sealed_refunded": 1, "editions_published": 4, "editions_received": 4,
 }
 LEAST = {"denials_explained": 10, "denial_kinds": 10, "production_refusals": 2, "kill9_acknowledged": 300}
 

@@ -107,7 +107,7 @@ def screen_is_readable(text, transcript):
     """All chapters in few lines of one language, and then one screen with a seller's part, an owner's part and a jumped price."""
     lines = text.splitlines()
     assert len(lines) <= LINES_MAX and set(lines) <= set(transcript.splitlines()), text
-    assert "An invented Yunnan market" in lines[0] and len(re.findall(r"^[ 1]\d\. ", text, re.MULTILINE)) == 18, text
+    assert "An invented Yunnan market" in lines[0] and len(re.findall(r"^[ 1]\d\. ", text, re.MULTILINE)) == 19, text
     assert not [line for line in lines if "/" not in line and re.search("[一-鿿]", line)], text
     last_screen = "\n".join(lines[-SCREEN_LINES:])
     for shown in ("A member's purchase", "CNY 1,746.00 went to Baoshan", "made from “Dali", "received CNY 28,750.00",
