@@ -24,7 +24,7 @@ endfunction()
 sanquan_cases(everyday 1
   alerts api_contract books buy_through_web_proxy catalogue_search console deals desk edition_desk
   import_catalogue import_inventory import_trades journal mirror monitoring month_end names_stay_private office_inspects one_escrow open_files
-  chinese_messages smaller_invoice titles
+  chinese_messages public_story smaller_invoice titles
   papers_travel portal_serves_members publish_and_serve queries quick_start reports restored_exchange restored_ledger sell_looks_inside
   sell_openapi sell_series serve_delivers
   inspect_files not_as_described sheets_as_seen sm_trade statement_views trade_doubts usage walk)

@@ -26,10 +26,10 @@ class Trade:
     """Commands run in the folder of the organisation that they name, with `--as` added."""
 
     def __init__(self, bin_dir: Word, validators: int = 1, strict: bool = True, suite: str = "", plan: Word = "", *,
-                 rules: int = 0) -> None:
+                 rules: int = 0, kind: str = "demo") -> None:
         flags = (*(("--strict", "--policy", "yunnan") if strict else ()), *(("--suite", suite) if suite else ()),
                  *(("--rules", str(rules)) if rules else ()))
-        self.network = Network(pathlib.Path(bin_dir).resolve(), validators, "demo", flags=("--plan", str(plan)) if plan else flags)
+        self.network = Network(pathlib.Path(bin_dir).resolve(), validators, kind, flags=("--plan", str(plan)) if plan else flags)
         self.program = self.network.bin_dir / "sanquan"
         self.services: list[Service] = []
         self.children: list[subprocess.Popen[bytes]] = []
@@ -103,8 +103,8 @@ class Trade:
         known = tomllib.loads((self.home(alias) / "client.toml").read_text())["organisations"]
         return next(str(one["id"]) for one in known if one["alias"] == alias)
 
-    def join(self, alias: str, deposit: str = "") -> None:
-        self.run(alias, "join", alias)
+    def join(self, alias: str, deposit: str = "", kind: str = "") -> None:
+        self.run(alias, "join", alias, *(("--kind", kind) if kind else ()))
         for office in ("informatisation-authority", "data-exchange"):
             self.run(office, "approve", self.home(alias) / f"{alias}.application.json")
         if deposit:
