@@ -7,7 +7,7 @@ from collections import defaultdict
 from pathlib import Path
 from typing import Any
 
-from . import cast, datasets, services, stages
+from . import cast, services, stages
 from .progress import Step
 
 Json = dict[str, Any]
@@ -17,15 +17,25 @@ HOST = "data-exchange"
 WAYS = (("open.csv", "无条件开放", "", ""), ("applied.csv", "有条件开放", "For research only", ""), ("shared.csv", "不予开放", "", cast.TAX_OFFICE))
 
 
+def choose_entries(stage: Any) -> tuple[str, list[str]]:
+    """The first owner outside the story that has enough public entries, and their codes."""
+    entries = defaultdict(list)
+    for record in stage.imported.values():
+        if record["owner_id"] not in stage.story.owners and record["sector"] != stage.story.plot.sector:
+            entries[record["owner_id"]].append(record["asset"])
+    for owner, codes in entries.items():
+        if len(codes) >= len(WAYS):
+            answers = stage.network.get_many([f"/v1/assets/{code}" for code in codes[: len(WAYS)]], cast.REGULATOR)
+            if all((one["asset"]["access"], one["asset"]["level"]) == ("PUBLIC", "GENERAL") for one in answers):
+                return owner, codes[: len(WAYS)]
+    raise LookupError("no owner has enough public entries")
+
+
 class PublicData:
     def __init__(self, stage: Any) -> None:
         self.network = stage.network
         self.folder: Path = stage.licences.folder / "public"
-        entries = defaultdict(list)
-        for record in stage.imported.values():
-            if record["owner_id"] not in stage.story.owners and record["sector"] != stage.story.plot.sector:
-                entries[record["owner_id"]].append(record["asset"])
-        self.office, self.assets = next((owner, assets[: len(WAYS)]) for owner, assets in entries.items() if len(assets) >= len(WAYS))
+        self.office, self.assets = choose_entries(stage)
 
     def write_table(self) -> Path:
         self.folder.mkdir(parents=True, exist_ok=True)
@@ -74,13 +84,13 @@ class PublicData:
         self.provide(step)
         step.doing("downloading")
         self.download(step)
-        applicant = datasets.BUYERS[0]
-        self.network.raw("apply", self.assets[1], "--purpose", "research", "--reason", "A study of the seasons", "--as", applicant.alias)
-        self.fetch(1, applicant.alias, is_allowed=False)
+        applicant = cast.BUYER
+        self.network.raw("apply", self.assets[1], "--purpose", "research", "--reason", "A study of the seasons", "--as", applicant)
+        self.fetch(1, applicant, is_allowed=False)
         self.network.raw("approve", self.assets[1], "--as", self.office)
-        self.fetch(1, applicant.alias, is_allowed=True)
-        step.note(f"sanquan apply     {applicant.name.en} gets the second file only after the office has approved 有条件开放")
-        self.fetch(2, applicant.alias, is_allowed=False)
+        self.fetch(1, applicant, is_allowed=True)
+        step.note("sanquan apply     a company gets the second file only after the office has approved 有条件开放")
+        self.fetch(2, applicant, is_allowed=False)
         self.fetch(2, cast.TAX_OFFICE, is_allowed=True)
         step.note("sanquan fetch     the tax office gets the third file, and the company does not 共享")
         figures["datasets_provided"] = sum((self.folder / name).read_bytes() == (self.folder / f"got-{name}").read_bytes() for name, *_ in WAYS)
