@@ -106,8 +106,7 @@ class Applicant {
             return tl::unexpected(answer.error());
         }
         if (!answer || !answer->has_provision()) {
-            return fail(
-                Code::kNotOnApplication, flags_.asset);
+            return fail(Code::kNotOnApplication, flags_.asset);
         }
         provision_ = answer->provision();
         return {};
