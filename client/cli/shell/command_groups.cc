@@ -8,11 +8,11 @@ std::vector<CommandGroup> first_page_groups() {
         {"For members",
          "成员机构",
          {"practice", "join", "console", "waiting", "market", "buy", "apply", "fetch", "renew",
-          "call", "statement"}},
+          "statement"}},
         {"For owners of data",
          "数据所有权人",
          {"inspect", "sell", "provide", "publish", "serve", "trace", "verify"}},
-        {"For regulators", "监管方", {"deals", "report", "case", "audit"}},
+        {"For regulators", "监管方", {"deals", "report", "case"}},
     };
 }
 
