@@ -129,6 +129,7 @@ def applicant_gets_editions(trade: Trade) -> None:
     expect("the file keeps its name", (home / "Hotels.csv").read_bytes() == SECOND)
     for number, data, flags in ((2, CORRECTED, ("--replaces", "1")), (3, SECOND + b"Hill,1\n", ())):
         (trade.home(SELLER) / "Hotels.csv").write_bytes(data)
+        expect("a changed file is not passed over", "not published yet" in trade.run(SELLER, "provide", "Hotels.csv").stdout)
         trade.run(SELLER, "publish", asset, "Hotels.csv", *flags)
         trade.run("secrecy-authority", "approve", f"{asset}/{number}", "--yes")
     trade.run(BUYER, "fetch", "Hotels", "-o", "all/")

@@ -47,6 +47,17 @@ def settle(trade: Trade, *command: str) -> list[dict[str, Any]]:
     return list(wait_for("every dataset is provided", attempt, seconds=120, poll_seconds=1))
 
 
+def close_rows(trade: Trade, datasets: list[dict[str, Any]]) -> None:
+    """Closed rows are found by file or by title. Sharing agrees with a closed row."""
+    (trade.home(OFFICE) / "closed.csv").write_text(
+        "文件,名称,开放属性\nspots0.csv,,不予开放\n,spots1,不予开放\nspots2.csv,spots2,不予开放\n"
+        "spots4.csv,spots4,有条件开放\nspots3.csv,spots3,无条件开放\n")
+    said = trade.run(OFFICE, "provide", "--table", "closed.csv", "--dry-run").stderr
+    named = [f"--withdraw {one['asset']}" in said for one in datasets]
+    expect(f"what the public still gets is named: {said}", named == [True, True] + [False] * 4)
+    expect("an open row does not seem to have the conditions above it", "as above" not in said)
+
+
 def provide_inventory(bin_dir: str) -> None:
     """A repeated table signs nothing, and undoes no withdrawal. An imported entry is not registered twice."""
     with Trade(bin_dir) as trade:
@@ -77,6 +88,10 @@ def provide_inventory(bin_dir: str) -> None:
         trade.run(OFFICE, "publish", "spots0", "spots0.csv")
         approve_all(trade)
         wait_for("the correction is delivered", lambda: "Lake,11" in fetched(0))
+        (home / "first.csv").write_text("spot,visitors\nspots,0\n")
+        expect("a check names no empty publisher", "from ." not in trade.run(OFFICE, "fetch", "spots0", "--check", "first.csv").stdout)
+        expect("a company learns whom sharing is for", "Only government" in trade.refused("ACCESS_ON_APPLICATION", HOST, "fetch", "spots2"))
+        close_rows(trade, datasets)
 
         for words in (("spots3",), ("spots2", "--party", NEIGHBOUR)):
             outcomes = [trade.answer(OFFICE, "provide", "--withdraw", *words)["outcome"] for _ in range(2)]

@@ -1,5 +1,6 @@
 // One run of `sanquan provide`: it reads the files or the table, asks once, and gives each file to the host as soon as that may hold it.
 #include <algorithm>
+#include <filesystem>
 #include <iostream>
 #include <map>
 #include <optional>
@@ -17,6 +18,7 @@
 #include "client/import/catalogues/text.h"
 #include "client/support/aliases.h"
 #include "client/support/error_text.h"
+#include "client/support/shell_word.h"
 #include "client/support/visible.h"
 #include "client/trade/open_data.h"
 #include "client/trade/provide/catalogue_entries.h"
@@ -93,13 +95,40 @@ Result<trade::SaleOptions> provision_options(Context& context, const trade::Sell
     return options;
 }
 
-Result<std::vector<trade::Sale>> named_provisions(Context& context,
+// An office that closes a row may believe that this has withdrawn the dataset.
+Status warn_of_closed_rows(Context& context, trade::Ledger& ledger, const std::string& as,
+                           const std::vector<imports::ClosedRow>& rows) {
+    SANQUAN_TRY_ASSIGN(const auto provisions,
+                       trade::load_list(ledger, "/v1/provisions?side=provider&limit=100",
+                                        &api::ProvisionPage::provisions, trade::kEveryPage));
+    std::map<std::string, std::string> places;
+    for (const imports::ClosedRow& row : rows) {
+        places.emplace(std::filesystem::path(row.file).filename().string(), row.place);
+        for (const std::string& name : row.names) {
+            places.emplace(name, row.place);
+        }
+    }
+    places.erase("");
+    for (const auto& provision : provisions) {
+        const std::vector<std::string> names{provision.asset(), provision.title().en(), provision.title().zh(), provision.file_name()};
+        const auto named = std::ranges::find_if(names, [&](const std::string& name) { return places.contains(name); });
+        if (named != names.end() && provision.way_text() != word_of(ProvisionWay::kShared)) {
+            context.warn(context.say(
+                "{0} is closed, but {1} is still provided to the public. To stop that:\n  sanquan provide --withdraw {2}{3}",
+                "{0}为不予开放，但 {1} 仍在向社会提供。如需停止：\n  sanquan provide --withdraw {2}{3}",
+                visible(places.at(*named)), context.directory().asset(provision.asset()), visible(provision.asset()), flag_with("as", as)));
+        }
+    }
+    return {};
+}
+
+Result<std::vector<trade::Sale>> named_provisions(Context& context, trade::Ledger& ledger,
                                                   const trade::SellingParty& party,
                                                   const ProvideFlags& flags) {
     SANQUAN_TRY_ASSIGN(const auto options, provision_options(context, party, flags));
     if (!flags.table.empty()) {
         return sales_of_table(context, flags.table, flags.encoding, flags.sheet, options,
-                              !flags.yes && !flags.dry_run, imports::OfferKind::kProvision);
+                              !flags.yes && !flags.dry_run, imports::OfferKind::kProvision, [&](const auto& rows) { return warn_of_closed_rows(context, ledger, flags.as, rows); });
     }
     if (!flags.files.empty()) {
         return sales_of_files(context, party, flags.files, options, flags.packs);
@@ -257,7 +286,7 @@ Status provide_files(Context& context, const trade::SellerLedger& own, trade::Se
         typed_options(flags.values).host.is_set) {
         return fail(Code::kHasOwnService, context.say("leave out --host", "请去掉 --host"));
     }
-    SANQUAN_TRY_ASSIGN(auto sales, named_provisions(context, party, flags));
+    SANQUAN_TRY_ASSIGN(auto sales, named_provisions(context, ledger, party, flags));
     for (trade::Sale& sale : sales) {
         sale.is_provided = true;
     }

@@ -98,6 +98,12 @@ std::string provision_delivery_advice(const Context& context, const trade::Selli
                      visible(party.host));
 }
 
+// A series stays provided when its file changes, so nothing else would tell of the new content.
+std::string unpublished_file_advice(const Context& context, const std::string& as, const trade::Sale& sale) {
+    return sale.is_changed ? context.say("{0} has changed, and is not published yet: sanquan publish {1} {0}{2}\n",
+        "{0} 已变更，尚未发布：sanquan publish {1} {0}{2}\n", visible(shell_word(sale.name)), visible(sale.file.asset), flag_with("as", as)) : "";
+}
+
 }  // namespace
 
 std::string provisions_preview(Context& context, const trade::SellingParty& party,
@@ -160,6 +166,7 @@ std::string provisions_report(Context& context, const trade::SellingParty& party
         const bool is_complete = trade::is_provision_complete(sale) && sale.draft.empty();
         ++(is_complete ? provided : pending);
         advice.insert(provision_delivery_advice(context, party, as, sale));
+        advice.insert(unpublished_file_advice(context, as, sale));
         const auto address = addresses.find(sale.file.asset);
         const bool has_address = address != addresses.end() && !address->second.empty();
         if (sales.size() <= kProvisionsNamedMax || (has_address && text.empty())) {
@@ -236,6 +243,7 @@ boost::json::object provisions_json(const std::vector<trade::Sale>& sales,
         const trade::Sale& sale = sales[at];
         boost::json::object& shown = all[at].as_object();
         shown.erase("on_sale");
+        shown["changed"] = sale.is_changed;
         shown["way"] = trade::planned_provision(sale).way;
         shown["provided"] = !sale.failure && trade::is_provision_complete(sale);
         if (const auto address = addresses.find(sale.file.asset); address != addresses.end()) {

@@ -189,7 +189,7 @@ Result<std::vector<trade::Sale>> sales_of_table(Context& context, const fs::path
                                                 const std::string& encoding,
                                                 const std::string& sheet,
                                                 const trade::SaleOptions& options, bool may_ask,
-                                                imports::OfferKind kind) {
+                                                imports::OfferKind kind, const ClosedRowsCheck& check_closed) {
     SANQUAN_TRY_ASSIGN(const auto bytes, read_whole_file(file, imports::kSheetFileBytesMax));
     SANQUAN_TRY_ASSIGN(auto sheets, imports::read_sheets(bytes, encoding, context));
     SANQUAN_TRY_ASSIGN(const auto table,
@@ -223,6 +223,9 @@ Result<std::vector<trade::Sale>> sales_of_table(Context& context, const fs::path
     }
     for (const std::string& remark : offers.remarks) {
         context.warn(visible(remark));
+    }
+    if (check_closed && !offers.closed.empty()) {
+        SANQUAN_TRY(check_closed(offers.closed));
     }
     SANQUAN_TRY(question_doubts(context, offers.doubts, may_ask));
     SANQUAN_TRY(check_sales(context, sales));

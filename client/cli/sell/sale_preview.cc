@@ -433,6 +433,14 @@ void add_publicity_lines(const Context& context, const trade::Sale& sale, Previe
     }
 }
 
+bool lacks_line_of(const PreviewLines& above, const PreviewLines& lines) {
+    return std::ranges::any_of(above, [&](const auto& earlier) {
+        return !earlier.second.empty() && std::ranges::none_of(lines, [&](const auto& line) {
+            return line.first == earlier.first && !line.second.empty();
+        });
+    });
+}
+
 std::string lines_text(const PreviewLines& lines) {
     std::string text;
     for (const auto& [label, value] : lines) {
@@ -496,8 +504,8 @@ std::string sales_preview(Context& context, const trade::SellingParty& party,
         add_publicity_lines(context, sale, lines);
         lines.emplace_back(context.say("sealed", "密封交付"), sealed_preview(context, sale));
         PreviewLines news = lines;
-        // Plans differ in what they lack, too.
-        if (sale.chosen.is_side_plan) {
+        // Plans and provisions differ in what they lack, too.
+        if (sale.chosen.is_side_plan || (sale.is_provided && lacks_line_of(above, lines))) {
             above.clear();
         }
         std::erase_if(news, [&](const auto& line) { return std::ranges::count(above, line) > 0; });

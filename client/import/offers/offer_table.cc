@@ -83,6 +83,9 @@ class OfferReader {
             }
             if (const std::string why = why_not_provided(row); !why.empty()) {
                 remarks_.add(place(row), why);
+                if (way_in_cell(table_.cell(row, "way")) == "shared") {
+                    offers.closed.push_back(closed_row(row));
+                }
                 continue;
             }
             SANQUAN_TRY_ASSIGN(offers.rows.emplace_back(), read_row(row));
@@ -150,6 +153,16 @@ class OfferReader {
         return provides() && is_blank_choice(table_.cell(row, "file"))
                    ? language_.say("left out, because it names no file", "未填写文件，已跳过")
                    : "";
+    }
+
+    [[nodiscard]] ClosedRow closed_row(const SheetRow& row) const {
+        ClosedRow closed{place(row), file_of(row), {}};
+        for (const char* field : {"title", "title-zh", "asset"}) {
+            if (const SheetCell& cell = table_.cell(row, field); !is_blank_choice(cell)) {
+                closed.names.push_back(forms::tidy(cell.text, forms::TextKind::kName));
+            }
+        }
+        return closed;
     }
 
     // A row keeps only the cells that its way uses.

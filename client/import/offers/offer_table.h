@@ -26,8 +26,16 @@ struct OfferRow {
     std::map<std::string, std::string> headings;  // of those cells
 };
 
+// A row of an inventory that gives its data to nobody.
+struct ClosedRow {
+    std::string place;
+    std::string file;
+    std::vector<std::string> names;  // its titles and its asset, as far as it has them
+};
+
 struct Offers {
     std::vector<OfferRow> rows;
+    std::vector<ClosedRow> closed;
     std::vector<std::string> remarks;  // what was skipped, guessed or converted
     std::vector<std::string> doubts;   // what a person should confirm
 };

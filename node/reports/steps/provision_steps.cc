@@ -85,6 +85,15 @@ void take_sharing(Rehearsal& rehearsal, const contracts::Provision& provision,
         take(Kind::kShare, !free_licences_of(question.state, now, question.asset, office).empty(),
              free_licence(question.state, now, question.asset, office));
     }
+    // The ledger would take a consent before the certificate, but it is signed with its licence.
+    const bool shares_later = std::ranges::any_of(rehearsal.steps, [](const Step& step) {
+        return step.kind == Kind::kShare && step.state == State::kLater;
+    });
+    for (Step& step : rehearsal.steps) {
+        if (shares_later && step.kind == Kind::kConsent && step.state == State::kReady) {
+            step.state = State::kLater;
+        }
+    }
 }
 
 void take_channel(Rehearsal& rehearsal, const contracts::Provision& provision) {
