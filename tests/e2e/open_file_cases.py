@@ -26,7 +26,8 @@ class Visit:
         with_authority(trade, "asset", "channel", "--asset", self.asset, "--channel", "CHANNEL_OPEN")
 
     def fetch(self, *words: str, works: bool = True) -> str:
-        done = subprocess.run([self.trade.program, "fetch", "Spots", *words], cwd=self.home, input="", text=True, capture_output=True, check=False)
+        done = subprocess.run([self.trade.program, "fetch", "Spots", *words],
+                              cwd=self.home, input="", text=True, capture_output=True, check=False)
         expect(f"fetch {words}: {done.stdout}{done.stderr}", (done.returncode == 0) == works)
         return done.stdout + done.stderr
 
@@ -44,7 +45,8 @@ class Visit:
 
 def speaks_http(visit: Visit) -> None:
     ask, tag = visit.portal.ask, f'"{hashlib.sha256(FIRST).hexdigest()}"'
-    expect("the ledger knows the address", json.loads(ask(f"/v1/open/{visit.asset}").body)["url"].startswith(f"https://{NAME}/open/{visit.asset}/"))
+    expect("the ledger knows the address",
+           json.loads(ask(f"/v1/open/{visit.asset}").body)["url"].startswith(f"https://{NAME}/open/{visit.asset}/"))
     visit.curl("-O")
     expect("curl saves the file", (visit.home / "spots.csv").read_bytes() == FIRST)
     head = visit.curl("-I")
@@ -54,7 +56,8 @@ def speaks_http(visit: Visit) -> None:
     expect("its parts make the whole", b"".join(parts) == FIRST)
     expect("416 tells the size", ask(visit.path, {"Range": "bytes=999-"}, status=416).headers["Content-Range"] == f"bytes */{len(FIRST)}")
     linked = ask(f"/open/{visit.asset}/page.html", {"Sec-Fetch-Site": "cross-site"}).headers
-    expect(f"no link makes a page of it: {linked}", linked["Content-Type"] == "application/octet-stream" and "sandbox" in linked["Content-Security-Policy"]
+    expect(f"no link makes a page of it: {linked}",
+           linked["Content-Type"] == "application/octet-stream" and "sandbox" in linked["Content-Security-Policy"]
            and linked["Content-Disposition"].startswith("attachment") and "html" not in linked["Content-Disposition"])
     preview = json.loads(ask(f"{visit.path}?preview").body)
     expect(f"its first rows are shown: {preview}", (preview["columns"], preview["rows"][1]) == (["name", "visitors"], ["石林", "7"]))
@@ -109,7 +112,8 @@ def open_files(bin_dir: str) -> None:
 
 def provide_series(trade: Trade, title: str, data: bytes, *flags: str) -> str:
     (trade.home(SELLER) / f"{title}.csv").write_bytes(data)
-    words = ("provide", f"{title}.csv", "--title", title, "--sector", "Tourism", "--source", "public", "--updates", "daily", "--host", HOST, "--yes")
+    words = ("provide", f"{title}.csv", "--title", title, "--sector", "Tourism", "--source", "public",
+             "--updates", "daily", "--host", HOST, "--yes")
     for _ in range(5):
         [dataset] = trade.answer(SELLER, *words, *flags)["datasets"]
         if dataset["provided"]:

@@ -96,6 +96,8 @@ def provide_inventory(bin_dir: str) -> None:
         for words in (("spots3",), ("spots2", "--party", NEIGHBOUR)):
             outcomes = [trade.answer(OFFICE, "provide", "--withdraw", *words)["outcome"] for _ in range(2)]
             expect(f"a withdrawal is safe to repeat: {outcomes}", outcomes == ["withdrawn", "repeated"])
+        shown = trade.run(OFFICE, "asset", "show", "spots3").stdout
+        expect(f"a withdrawal is no blocked sale: {shown}", "PROVISION_ENDED" in shown and "ACCESS_RAW_PUBLIC_DATA" not in shown)
         expect("the table does not undo them", trade.run(OFFICE, *INVENTORY, code=3).stdout.count("--again") == 2)
         expect("neither is delivered", not fetched(2) and not fetched(3))
         settle(trade, *INVENTORY, "--again")

@@ -116,7 +116,10 @@ std::string applicant_advice(const Context& context, const FetchFlags& flags,
             ? context.say("the provider refused your application: {0}\n  ",
                           "提供方拒绝了本方的申请：{0}\n  ", visible(application.answer_reason()))
             : "";
-    const std::string limit = provision.way_text() == "shared" ? context.say("Only government bodies can get this data.\n  ", "该数据仅向政府部门共享。\n  ") : "";
+    const std::string limit = provision.way_text() == "shared"
+                                  ? context.say("Only government bodies can get this data.\n  ",
+                                                "该数据仅向政府部门共享。\n  ")
+                                  : "";
     return refusal + limit +
            context.say(
                "To ask the provider for this data:\n    sanquan apply {0} --purpose PURPOSE "

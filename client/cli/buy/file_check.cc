@@ -46,7 +46,11 @@ Status check_downloaded_file(Context& context, trade::Buyer& buyer, const std::s
     }
     const wire::EditionRecord& record = edition->record;
     // The file that came with the registration has no publisher on record.
-    const std::string publisher = record.publisher().empty() ? "" : context.say(", from {0}", "，由 {0} 提供", context.directory().organisation(record.publisher()));
+    const std::string publisher =
+        record.publisher().empty()
+            ? ""
+            : context.say(", from {0}", "，由 {0} 提供",
+                          context.directory().organisation(record.publisher()));
     show(context,
          {{"asset", asset},
           {"file", file},
@@ -56,8 +60,8 @@ Status check_downloaded_file(Context& context, trade::Buyer& buyer, const std::s
           {"replaced_by", record.replaced_by()},
           {"withdrawn", record.withdrawn_ms() != 0}},
          context.say("{0} is the registered file: edition {1}{2}.\n",
-                     "{0} 与登记的文件一致：第 {1} 版{2}。\n", visible(file),
-                     record.number(), publisher) +
+                     "{0} 与登记的文件一致：第 {1} 版{2}。\n", visible(file), record.number(),
+                     publisher) +
              edition_standing_text(context, *edition));
     return {};
 }

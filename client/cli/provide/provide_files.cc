@@ -110,13 +110,18 @@ Status warn_of_closed_rows(Context& context, trade::Ledger& ledger, const std::s
     }
     places.erase("");
     for (const auto& provision : provisions) {
-        const std::vector<std::string> names{provision.asset(), provision.title().en(), provision.title().zh(), provision.file_name()};
-        const auto named = std::ranges::find_if(names, [&](const std::string& name) { return places.contains(name); });
+        const std::vector<std::string> names{provision.asset(), provision.title().en(),
+                                             provision.title().zh(), provision.file_name()};
+        const auto named = std::ranges::find_if(
+            names, [&](const std::string& name) { return places.contains(name); });
         if (named != names.end() && provision.way_text() != word_of(ProvisionWay::kShared)) {
             context.warn(context.say(
-                "{0} is closed, but {1} is still provided to the public. To stop that:\n  sanquan provide --withdraw {2}{3}",
-                "{0}为不予开放，但 {1} 仍在向社会提供。如需停止：\n  sanquan provide --withdraw {2}{3}",
-                visible(places.at(*named)), context.directory().asset(provision.asset()), visible(provision.asset()), flag_with("as", as)));
+                "{0} is closed, but {1} is still provided to the public. To stop that:\n  sanquan "
+                "provide --withdraw {2}{3}",
+                "{0}为不予开放，但 {1} 仍在向社会提供。如需停止：\n  sanquan provide --withdraw "
+                "{2}{3}",
+                visible(places.at(*named)), context.directory().asset(provision.asset()),
+                visible(provision.asset()), flag_with("as", as)));
         }
     }
     return {};
@@ -127,8 +132,10 @@ Result<std::vector<trade::Sale>> named_provisions(Context& context, trade::Ledge
                                                   const ProvideFlags& flags) {
     SANQUAN_TRY_ASSIGN(const auto options, provision_options(context, party, flags));
     if (!flags.table.empty()) {
-        return sales_of_table(context, flags.table, flags.encoding, flags.sheet, options,
-                              !flags.yes && !flags.dry_run, imports::OfferKind::kProvision, [&](const auto& rows) { return warn_of_closed_rows(context, ledger, flags.as, rows); });
+        return sales_of_table(
+            context, flags.table, flags.encoding, flags.sheet, options,
+            !flags.yes && !flags.dry_run, imports::OfferKind::kProvision,
+            [&](const auto& rows) { return warn_of_closed_rows(context, ledger, flags.as, rows); });
     }
     if (!flags.files.empty()) {
         return sales_of_files(context, party, flags.files, options, flags.packs);

@@ -99,9 +99,14 @@ std::string provision_delivery_advice(const Context& context, const trade::Selli
 }
 
 // A series stays provided when its file changes, so nothing else would tell of the new content.
-std::string unpublished_file_advice(const Context& context, const std::string& as, const trade::Sale& sale) {
-    return sale.is_changed ? context.say("{0} has changed, and is not published yet: sanquan publish {1} {0}{2}\n",
-        "{0} 已变更，尚未发布：sanquan publish {1} {0}{2}\n", visible(shell_word(sale.name)), visible(sale.file.asset), flag_with("as", as)) : "";
+std::string unpublished_file_advice(const Context& context, const std::string& as,
+                                    const trade::Sale& sale) {
+    return sale.is_changed
+               ? context.say(
+                     "{0} has changed, and is not published yet: sanquan publish {1} {0}{2}\n",
+                     "{0} 已变更，尚未发布：sanquan publish {1} {0}{2}\n",
+                     visible(shell_word(sale.name)), visible(sale.file.asset), flag_with("as", as))
+               : "";
 }
 
 }  // namespace

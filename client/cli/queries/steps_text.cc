@@ -152,8 +152,7 @@ std::string load_asset_steps_text(Context& context, client::LedgerClient& ledger
     const std::string steps = way ? steps_text(context, *way) : "";
     return steps.empty()
                ? steps
-               : paint(context, 'b', context.say("Steps to a sale:", "出售前尚待办理：")) + '\n' +
-                     steps;
+               : paint(context, 'b', context.say("Next steps:", "尚待办理：")) + '\n' + steps;
 }
 
 std::string load_own_steps_text(Context& context, client::LedgerClient& ledger,
@@ -169,7 +168,7 @@ std::string load_own_steps_text(Context& context, client::LedgerClient& ledger,
     for (std::size_t i = 0; i < std::min(cases->size(), assets_max); ++i) {
         const api::AssetSteps& way = (*cases)[i];
         all += paint(context, 'b',
-                     context.say("Steps to a sale of {0} ({1}):", "出售 {0}（{1}）前尚待办理：",
+                     context.say("Next steps for {0} ({1}):", "{0}（{1}）尚待办理：",
                                  step_words(context, way.title()), visible(way.code()))) +
                '\n' + steps_text(context, way) + '\n';
     }

@@ -57,14 +57,14 @@ Result<std::vector<std::string>> files_in(const Context& context, const fs::path
             continue;
         }
         if (trade::is_litter(entry->path().filename().string())) {
-            std::cerr << context.say("{0} is left out as litter; to sell it, name it too\n",
-                                     "未包含系统或临时文件 {0}；如需出售，请一并指定\n",
+            std::cerr << context.say("{0} is left out as litter; to include it, name it too\n",
+                                     "未包含系统或临时文件 {0}；如需包含，请一并指定\n",
                                      visible(entry->path().string()));
         } else if (entry->is_regular_file(broken_link)) {
             names.push_back(entry->path().string());
         } else {
-            std::cerr << context.say("{0} is left out; to sell a subfolder, name it too\n",
-                                     "未包含 {0}；如需出售子目录中的文件，请一并指定该目录\n",
+            std::cerr << context.say("{0} is left out; to include a subfolder, name it too\n",
+                                     "未包含 {0}；如需包含子目录中的文件，请一并指定该目录\n",
                                      visible(entry->path().string()));
         }
     }
@@ -189,7 +189,8 @@ Result<std::vector<trade::Sale>> sales_of_table(Context& context, const fs::path
                                                 const std::string& encoding,
                                                 const std::string& sheet,
                                                 const trade::SaleOptions& options, bool may_ask,
-                                                imports::OfferKind kind, const ClosedRowsCheck& check_closed) {
+                                                imports::OfferKind kind,
+                                                const ClosedRowsCheck& check_closed) {
     SANQUAN_TRY_ASSIGN(const auto bytes, read_whole_file(file, imports::kSheetFileBytesMax));
     SANQUAN_TRY_ASSIGN(auto sheets, imports::read_sheets(bytes, encoding, context));
     SANQUAN_TRY_ASSIGN(const auto table,

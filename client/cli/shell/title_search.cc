@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cctype>
 #include <map>
+#include <tuple>
 #include <utility>
 
 #include "client/api/answers.h"
@@ -58,7 +59,12 @@ class TitleSearch {
             case Titled::kOwnAsset:
                 break;
         }
-        return ranked_.empty() ? add_assets(kind) : Status();
+        SANQUAN_TRY(ranked_.empty() ? add_assets(kind) : Status());
+        // A visitor sees data on application only in the shop, and an older node has none.
+        if (ranked_.empty() && kind == Titled::kHeldAsset && caller_.empty()) {
+            std::ignore = add_offered_on_application();
+        }
+        return {};
     }
 
     Status add_assets(Titled kind) {

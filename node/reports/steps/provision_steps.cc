@@ -142,4 +142,23 @@ void take_delivery(Rehearsal& rehearsal, const contracts::Provision& provision) 
     }
 }
 
+void note_ended_provision(Rehearsal& rehearsal) {
+    const Question& question = rehearsal.question;
+    std::vector<Step>& steps = rehearsal.steps;
+    const bool asks_about_sale =
+        !question.intent.seller.empty() || !question.intent.price.currency().empty();
+    if (asks_about_sale || question.insight != Insight::kWhole ||
+        !contracts::approved_way(question.state, question.asset) ||
+        std::ranges::count(steps, State::kBlocked, &Step::state) == 0) {
+        return;
+    }
+    std::erase_if(steps, [](const Step& step) {
+        return step.kind != Kind::kObstacle &&
+               (step.state == State::kBlocked || step.state == State::kLater);
+    });
+    steps.insert(steps.begin(),
+                 Step{.state = State::kBlocked,
+                      .refusal = contracts::refuse(Code::kProvisionEnded).refusal()});
+}
+
 }  // namespace sanquan::steps

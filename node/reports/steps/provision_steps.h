@@ -22,4 +22,7 @@ void take_channel(Rehearsal& rehearsal, const contracts::Provision& provision);
 // Whatever still keeps the file back, and the service that delivers it.
 void take_delivery(Rehearsal& rehearsal, const contracts::Provision& provision);
 
+// Puts a withdrawal in the place of the obstacles to a sale that the owner has not asked about.
+void note_ended_provision(Rehearsal& rehearsal);
+
 }  // namespace sanquan::steps

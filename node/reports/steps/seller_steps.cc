@@ -59,6 +59,10 @@ class SellerSteps {
             take_first_edition(rehearsal_);
             take_market();
             take_service();
+            if (!way_.listing && way_.grant.empty() &&
+                std::ranges::count(owners_, question_.reader) > 0) {
+                note_ended_provision(rehearsal_);
+            }
         }
         way_.steps = std::move(rehearsal_.steps);
         return std::move(way_);

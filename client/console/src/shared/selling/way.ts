@@ -38,7 +38,7 @@ export const endedListingText = () =>
   );
 
 export interface SaleState {
-  name: 'review' | 'on-sale' | 'provided' | 'to-do';
+  name: 'review' | 'on-sale' | 'provided' | 'withdrawn' | 'to-do';
   title: string;
   tone: 'info' | 'good' | 'warn' | 'bad';
   /** What blocks the sale and what the reader can do, or else what it waits for. */
@@ -51,6 +51,13 @@ export function saleState(way: Way): SaleState {
   const earlier = due.filter((step) => !isPartOfListing(way, step));
   // Raw public data cannot be delivered, and the steps that mend this must stay in view.
   const blocked = way.steps.filter(({ state, step }) => state === 'blocked' && step !== 'serve');
+  if (blocked.length === 1 && blocked[0].refusal?.code === 'PROVISION_ENDED')
+    return {
+      name: 'withdrawn',
+      title: t('已撤回', 'Withdrawn'),
+      tone: 'info',
+      steps: [...blocked, ...earlier.filter(isMyTurn)],
+    };
   if (blocked.length)
     return {
       name: 'to-do',

@@ -106,7 +106,13 @@ const beats = computed(() =>
 
 <template>
   <section class="card stack" data-test="sale" :data-state="state.name">
-    <h2>{{ way.provision ? t('提供状态', 'State of the provision') : t('销售状态', 'State of the sale') }}</h2>
+    <h2>
+      {{
+        way.provision || state.name === 'withdrawn'
+          ? t('提供状态', 'State of the provision')
+          : t('销售状态', 'State of the sale')
+      }}
+    </h2>
     <NoticeBar :kind="state.tone" :title="state.title">
       <a v-if="state.name === 'on-sale'" :href="link('product', way.listing)">{{
         t('查看商品页、调整价格或更新文件', 'See the offer, change its price or update its file')
