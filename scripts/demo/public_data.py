@@ -14,7 +14,8 @@ Json = dict[str, Any]
 
 HOST = "data-exchange"
 # The file, its opening, its conditions, and with whom it is shared.
-WAYS = (("open.csv", "无条件开放", "", ""), ("applied.csv", "有条件开放", "For research only", ""), ("shared.csv", "不予开放", "", cast.TAX_OFFICE))
+WAYS = (("open.csv", "无条件开放", "", ""), ("applied.csv", "有条件开放", "For research only", ""),
+        ("shared.csv", "不予开放", "", cast.TAX_OFFICE))
 
 
 def choose_entries(stage: Any) -> tuple[str, list[str]]:
@@ -55,7 +56,8 @@ class PublicData:
         services.serve(network.sanquan, network.directory, [HOST], "--host")
         table = str(self.write_table())
         for authorities in ((cast.SECTOR_AUTHORITY,), (cast.SECRECY, cast.SECTOR_AUTHORITY)):
-            network.raw("provide", "--table", table, "--host", HOST, "--terms-of-use", "Invented for the demo", "--yes", "--as", self.office)
+            network.raw("provide", "--table", table, "--host", HOST, "--terms-of-use", "Invented for the demo",
+                        "--yes", "--as", self.office)
             for authority in authorities:
                 network.raw("approve", *self.assets, "--wait", "--as", authority)
         step.note("sanquan provide   an office uploads invented files for three of its entries to the exchange's host 开放与共享")
@@ -93,4 +95,5 @@ class PublicData:
         self.fetch(2, applicant, is_allowed=False)
         self.fetch(2, cast.TAX_OFFICE, is_allowed=True)
         step.note("sanquan fetch     the tax office gets the third file, and the company does not 共享")
-        figures["datasets_provided"] = sum((self.folder / name).read_bytes() == (self.folder / f"got-{name}").read_bytes() for name, *_ in WAYS)
+        figures["datasets_provided"] = sum((self.folder / name).read_bytes() == (self.folder / f"got-{name}").read_bytes()
+                                           for name, *_ in WAYS)

@@ -53,7 +53,8 @@ def measure(trade: Trade, options: argparse.Namespace) -> dict[str, float]:
         with_authority(trade, "asset", "channel", "--asset", sale.asset, "--channel", "CHANNEL_OPEN")
         runs = [{kind: download_rate(sale, portal.port, kind) for kind in ("open", "bought")} for _ in range(options.runs)]
         rates = {kind: statistics.median(run[kind] for run in runs) for kind in runs[0]}
-        return {"megabytes": options.megabytes, **rates, "ratio": rates["open"] / rates["bought"], "portal_memory_mb": peak_megabytes(portal.pid)}
+        return {"megabytes": options.megabytes, **rates, "ratio": rates["open"] / rates["bought"],
+                "portal_memory_mb": peak_megabytes(portal.pid)}
 
 
 def main() -> None:

@@ -142,7 +142,8 @@ def public_story(bin_dir: str) -> None:
             story.import_inventory()
             story.open_inventory()
             story.read_as_visitor(portal)
-        expect("only the named office gets shared data", story.gets(OFFICE, story.first(CLOSED)) and not story.gets(BUYER, story.first(CLOSED)))
+        expect("only the named office gets shared data",
+               story.gets(OFFICE, story.first(CLOSED)) and not story.gets(BUYER, story.first(CLOSED)))
         story.apply()
         story.refuse_wider_opening()
 
