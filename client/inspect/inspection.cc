@@ -1,20 +1,22 @@
 #include "client/inspect/inspection.h"
 
 #include <algorithm>
+#include <functional>
 #include <numeric>
 #include <utility>
 
 #include "client/inspect/rows/row_source.h"
+#include "client/inspect/scan/rest_search.h"
 #include "client/inspect/scan/table_counts.h"
 
 namespace sanquan::inspect {
 namespace {
 
-Column make_counted_column(const std::string& name, const IdentifierTally& tally) {
+Column make_counted_column(const std::string& name, const IdentifierCounts& kinds) {
     Column column;
     column.name = name;
     column.type = "string";
-    column.kinds = tally.counts(name);
+    column.kinds = kinds;
     column.identifiers =
         std::accumulate(column.kinds.begin(), column.kinds.end(), std::uint64_t{0});
     return column;
@@ -33,18 +35,12 @@ class Inspector final : public RowSink {
         table_.columns.emplace_back();
     }
     void add_row(Cells cells) override { table_.add_row(cells); }
-    void add_margin(Cells cells) override {
-        // Joined, because a word such as 电话 or 合计 often has a cell of its own.
-        std::string line;
-        for (const std::string_view cell : cells) {
-            line.append(cell).append(cell.empty() ? "" : ";");
-        }
-        notes_.add(line, CellType::kString);
-    }
+    void add_margin(Cells cells) override { notes_.add_line(cells); }
+    RestSearch* rest_search() override { return &rest_; }
     void end_table() override {
         for (std::size_t i = 0; i < names_.size(); ++i) {
             const ColumnCounts& counts = table_.columns[i];
-            Column column = make_counted_column(names_[i], counts.identifiers);
+            Column column = make_counted_column(names_[i], counts.identifiers.counts(names_[i]));
             column.sheet = sheet_;
             column.empty = table_.rows - counts.filled;
             if (column.identifiers == 0) {
@@ -62,7 +58,7 @@ class Inspector final : public RowSink {
         names_.clear();
     }
     void skip_file(const std::string& /*name*/, const Error& reason) override {
-        if (result_.skipped_files++ == 0) {
+        if (result_.detail.empty()) {
             result_.detail = reason.context;
         }
     }
@@ -75,7 +71,9 @@ class Inspector final : public RowSink {
                 column.sheet.clear();
             }
         }
-        if (Column notes = make_counted_column(std::string(kNotesColumn), notes_);
+        IdentifierCounts outside = notes_.counts("");
+        std::ranges::transform(outside, rest_.found(), outside.begin(), std::plus());
+        if (Column notes = make_counted_column(std::string(kNotesColumn), outside);
             notes.identifiers > 0) {
             result_.columns.push_back(std::move(notes));
         }
@@ -91,6 +89,8 @@ class Inspector final : public RowSink {
             }
             result_ = std::move(unread);
         }
+        result_.skipped_files = rest_.unread_count();
+        result_.unread_parts = rest_.unread_parts();
         result_.bytes = bytes;
         return std::move(result_);
     }
@@ -110,6 +110,7 @@ class Inspector final : public RowSink {
     std::vector<std::string> names_;
     TableCounts table_;
     IdentifierTally notes_;
+    RestSearch rest_;
 };
 
 std::uint64_t sum_over(const std::vector<Column>& columns, std::uint64_t Column::* count) {

@@ -24,7 +24,7 @@ inline constexpr std::array<const char*, 4> kIdentifierNames = {"id_number", "mo
 // In the order of Identifier.
 using IdentifierCounts = std::array<std::uint64_t, 4>;
 
-// Stands last among the columns if titles, notes or names hold identifiers. It is not part of any table.
+// Stands last among the columns if anything outside the tables holds identifiers. It is not part of any table.
 inline constexpr std::string_view kNotesColumn = "#notes";
 
 struct Column {
@@ -53,7 +53,9 @@ struct Inspection {
     // Why the file was not read, as "unreadable" or "too_large". Then only the columns with identifiers so far are kept.
     std::string not_inspected;
     std::string detail;  // the reader's sentence about that, or about the first skipped file
-    std::uint64_t skipped_files = 0;  // of an archive whose other files were read
+    std::uint64_t skipped_files = 0;  // the parts that could not be searched in full
+    // SECURITY: the names of the first of them are never signed, because files are often named after people.
+    std::vector<std::string> unread_parts;
     std::uint64_t bytes = 0;
     std::uint64_t rows = 0;  // of all tables, without headings and blank rows
     std::uint64_t repeated_rows = 0;

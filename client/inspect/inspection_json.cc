@@ -64,6 +64,9 @@ boost::json::object to_json(const Inspection& inspection) {
     if (inspection.skipped_files > 0) {
         json["skipped_files"] = inspection.skipped_files;
     }
+    if (const auto& parts = inspection.unread_parts; !parts.empty()) {
+        json["unread_parts"] = boost::json::array(parts.begin(), parts.end());
+    }
     if (inspection.is_repeated_estimated) {
         json["repeated_rows_estimated"] = true;
     }
@@ -90,6 +93,11 @@ Result<Inspection> inspection_from_json(const boost::json::value& json) {
     inspection.not_inspected = member_text(*object, "reason");
     inspection.detail = member_text(*object, "detail");
     inspection.skipped_files = member_number(*object, "skipped_files");
+    for (const auto& part : member_list(*object, "unread_parts")) {
+        if (part.is_string()) {
+            inspection.unread_parts.emplace_back(part.get_string());
+        }
+    }
     inspection.bytes = member_number(*object, "bytes");
     inspection.rows = member_number(*object, "rows");
     inspection.repeated_rows = member_number(*object, "repeated_rows");

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <map>
 
+#include "client/inspect/scan/rest_search.h"
 #include "client/support/error_text.h"
 #include "client/support/visible.h"
 
@@ -119,9 +120,32 @@ std::string finding_text(const Language& language, const Column& column) {
     const std::string label = visible(column.label());
     const std::string kinds = kinds_text(language, column);
     return column.name == kNotesColumn
-               ? language.say("{0}, the text around the table, holds {1}",
+               ? language.say("{0}, the text outside the tables, holds {1}",
                               "{0}（表格以外的文字）含有 {1}", label, kinds)
                : language.say("{0} holds {1}", "“{0}”列含有 {1}", label, kinds);
+}
+
+std::string unread_text(const Language& language, const Inspection& inspection) {
+    if (inspection.skipped_files == 0) {
+        return "";
+    }
+    std::string parts;
+    for (const std::string& name : inspection.unread_parts) {
+        parts.append(parts.empty() ? "" : language.say(", ", "、"))
+            .append(name == kWholeFile ? language.say("the file itself", "文件本身")
+                                       : visible(name));
+    }
+    // A signed inspection has only their number.
+    if (parts.empty()) {
+        parts = counted_noun(language, inspection.skipped_files,
+                             {"part of the file", "parts of the file", "个部分"});
+    } else if (inspection.skipped_files > inspection.unread_parts.size()) {
+        parts = language.say("{0} and {1} more", "{0}，另有 {1} 个", parts,
+                             count_text(inspection.skipped_files - inspection.unread_parts.size()));
+    }
+    return language.say(
+        "Not read in full: {0}. Identifiers of people may be there, so check that by other means.",
+        "未能完整读取：{0}。其中可能含有个人标识，请另行核查。", parts);
 }
 
 std::string columns_text(const Language& language, const Inspection& inspection) {
@@ -163,12 +187,12 @@ std::string inspection_text(const Language& language, const Inspection& inspecti
     if (inspection.identifiers() > 0) {
         text += language.say("Identifiers of people found: {0}.\n", "发现个人标识 {0} 个。\n",
                              count_text(inspection.identifiers()));
-    } else if (inspection.is_inspected()) {
+    } else if (inspection.is_inspected() && inspection.skipped_files == 0) {
         text += language.say(
             "No identifiers of people were found. That does not mean that the data is anonymous.\n",
             "未发现个人标识，但这不代表数据已匿名化。\n");
     }
-    return text;
+    return inspection.skipped_files == 0 ? text : text + unread_text(language, inspection) + "\n";
 }
 
 }  // namespace sanquan::inspect

@@ -281,7 +281,7 @@ Result<wire::Operation> make_promise(const std::string& asset,
 
 std::string counts_text(const Language& language, const inspect::Inspection& result) {
     const std::string summary = inspect::summary_text(language, result);
-    return result.is_inspected()
+    return (result.is_inspected() && result.skipped_files == 0) || result.identifiers() > 0
                ? language.say("{0}; identifiers of people: {1}", "{0}；个人标识 {1} 个", summary,
                               inspect::count_text(result.identifiers()))
                : summary;

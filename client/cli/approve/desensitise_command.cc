@@ -121,6 +121,9 @@ Status run_desensitise(Context& context, DesensitiseFlags flags) {
                                  trade::counts_text(context, after))
                   << std::flush;
     }
+    if (after.skipped_files > 0) {
+        std::cerr << inspect::unread_text(context, after) << '\n';
+    }
     SANQUAN_TRY_ASSIGN(const auto explanations, explain_remaining(context, flags, after));
     const auto get = [&](const std::string& target) { return ledger.get(target); };
     SANQUAN_TRY_ASSIGN(const auto stated, trade::load_inspections(get, flags.asset, step.input()));

@@ -47,10 +47,10 @@ void count_declarations(const Context& context, const trade::SellingParty& party
     ++lines[trade::is_series(sale) ? context.say("series, for which you promise further editions",
                                                  "连续更新的系列，贵方承诺发布后续版次")
                                    : ""];
-    ++lines[sale.inside.file.is_inspected()
+    ++lines[sale.inside.file.skipped_files == 0
                 ? ""
-                : context.say("not tables, so not searched for people's identifiers",
-                              "并非表格，未检查其中的个人标识")];
+                : context.say("not read in full, so they may hold people's identifiers",
+                              "未能完整读取，其中可能含有个人标识")];
     ++lines[sale.inside.explanations.empty()
                 ? ""
                 : context.say("with identifiers that you say are not personal",

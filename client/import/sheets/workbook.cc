@@ -1,6 +1,7 @@
 // Reads the .xlsx of sheet.h.
 #include <map>
 #include <pugixml.hpp>
+#include <sstream>
 #include <utility>
 
 #include "client/import/sheets/cell_faults.h"
@@ -9,6 +10,7 @@
 #include "client/import/sheets/number_format.h"
 #include "client/import/sheets/sheet.h"
 #include "client/import/sheets/workbook_package.h"
+#include "client/import/sheets/workbook_rest.h"
 #include "ledger/base/text.h"
 
 namespace sanquan::imports {
@@ -77,7 +79,24 @@ class Workbook {
         return sheets;
     }
 
+    WorkbookRest take_rest() {
+        for (std::size_t i = 0; i < strings_.size(); ++i) {
+            if (!is_string_used_[i]) {
+                rest_.text.append(strings_[i]).append("\n");
+            }
+        }
+        return std::move(rest_);
+    }
+
   private:
+    Result<pugi::xml_document> take_part(const std::string& path) {
+        auto part = package_.load(path, budget_);
+        if (part) {
+            rest_.read_parts.insert(package_.index_of(path));
+        }
+        return part;
+    }
+
     Result<std::string> main_part() {
         if (package_.has("_rels/.rels")) {
             SANQUAN_TRY_ASSIGN(const auto links, package_.load_links("", budget_));
@@ -91,16 +110,17 @@ class Workbook {
     }
 
     Status load_strings(const std::string& path) {
-        SANQUAN_TRY_ASSIGN(const auto part, package_.load(path, budget_));
+        SANQUAN_TRY_ASSIGN(const auto part, take_part(path));
         for (const pugi::xml_node item : part.document_element()) {
             SANQUAN_TRY(budget_.spend_cells(1));
             strings_.push_back(rich_text(item));
+            is_string_used_.push_back(false);
         }
         return {};
     }
 
     Status load_formats(const std::string& path) {
-        SANQUAN_TRY_ASSIGN(const auto part, package_.load(path, budget_));
+        SANQUAN_TRY_ASSIGN(const auto part, take_part(path));
         for (const pugi::xml_node format : element(part.document_element(), "numFmts")) {
             SANQUAN_TRY(styles_.add_format(format.attribute("numFmtId").as_uint(),
                                            format.attribute("formatCode").value(), budget_));
@@ -125,6 +145,7 @@ class Workbook {
             if (value.as_ullong() >= strings_.size()) {
                 return package_.damaged(cell.attribute("r").value());
             }
+            is_string_used_[value.as_ullong()] = true;
             return make_text_cell(strings_[value.as_ullong()], format);
         }
         if (type == "b") {
@@ -177,7 +198,7 @@ class Workbook {
     }
 
     Result<Sheet> load_sheet(const std::string& path) {
-        SANQUAN_TRY_ASSIGN(const auto part, package_.load(path, budget_));
+        SANQUAN_TRY_ASSIGN(const auto part, take_part(path));
         const pugi::xml_node root = part.document_element();
         const bool is_stale =
             awaits_calculation_ || awaits_calculation(element(root, "sheetCalcPr"));
@@ -197,12 +218,19 @@ class Workbook {
             merges.push_back(parse_cell_range(merge.attribute("ref").value()));
         }
         SANQUAN_TRY(fill_merged_cells(sheet, merges, budget_));
+        std::ostringstream beside_cells;
+        for (const char* name : {"headerFooter", "autoFilter", "dataValidations"}) {
+            element(root, name).print(beside_cells, "", pugi::format_raw);
+        }
+        rest_.text += beside_cells.str();
         return sheet;
     }
 
     WorkbookPackage package_;
     WorkbookBudget budget_;
     std::vector<std::string> strings_;
+    std::vector<bool> is_string_used_;
+    WorkbookRest rest_;
     CellStyles styles_;
     std::vector<CellRange> stale_arrays_;  // only the first cell of an array formula holds it
     bool counts_from_1904_ = false;
@@ -214,6 +242,14 @@ class Workbook {
 Result<std::vector<Sheet>> read_workbook(std::string_view bytes, const Language& language,
                                          HiddenSheets hidden) {
     return Workbook(bytes, language).read(hidden);
+}
+
+Result<std::vector<Sheet>> read_whole_workbook(std::string_view bytes, const Language& language,
+                                               WorkbookRest& rest) {
+    Workbook workbook(bytes, language);
+    auto sheets = workbook.read(HiddenSheets::kRead);
+    rest = workbook.take_rest();
+    return sheets;
 }
 
 }  // namespace sanquan::imports

@@ -70,6 +70,10 @@ bool WorkbookPackage::has(const std::string& path) const {
     return entries_.contains(part_key(path));
 }
 
+zip_uint64_t WorkbookPackage::index_of(const std::string& path) const {
+    return entries_.at(part_key(path));
+}
+
 Result<pugi::xml_document> WorkbookPackage::load(const std::string& path,
                                                  WorkbookBudget& budget) const {
     const auto found =

@@ -48,6 +48,9 @@ class WorkbookPackage {
     [[nodiscard]] bool has(const std::string& path) const;
     Result<pugi::xml_document> load(const std::string& path, WorkbookBudget& budget) const;
 
+    // Of a part that it has.
+    [[nodiscard]] zip_uint64_t index_of(const std::string& path) const;
+
     // The relationships of a part, or with an empty path those of the package.
     Result<std::vector<PartLink>> load_links(const std::string& path, WorkbookBudget& budget) const;
 

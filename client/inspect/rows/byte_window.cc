@@ -98,9 +98,19 @@ class TextDecoder {
 
 }  // namespace
 
+bool ByteWindow::rewind() {
+    const bool is_kept = keeps_ && keeps_();
+    keeps_ = nullptr;
+    start_ = is_kept ? 0 : start_;
+    return is_kept;
+}
+
 void ByteWindow::fill(std::size_t wanted) {
-    bytes_.erase(0, std::exchange(start_, 0));
-    while (has_more_ && bytes_.size() < wanted) {
+    if (!keeps_ || !keeps_() || start_ > kRowBytesMax) {
+        keeps_ = nullptr;
+        bytes_.erase(0, std::exchange(start_, 0));
+    }
+    while (has_more_ && bytes_.size() - start_ < wanted) {
         const Result<bool> more = source_(bytes_);
         has_more_ = more && *more;
         if (!more) {
@@ -114,6 +124,15 @@ PieceSource pieces_of(std::string_view bytes) {
         out.append(bytes.substr(0, kWindowPieceBytes));
         bytes.remove_prefix(std::min(bytes.size(), kWindowPieceBytes));
         return !bytes.empty();
+    };
+}
+
+PieceSource rest_of(ByteWindow& window) {
+    return [&window](std::string& out) -> Result<bool> {
+        const std::string_view piece = window.peek(1).substr(0, kWindowPieceBytes);
+        out.append(piece);
+        window.drop(piece.size());
+        return !piece.empty();
     };
 }
 

@@ -31,6 +31,11 @@ class ByteWindow {
     }
     void drop(std::size_t count) { start_ += count; }
 
+    // Keeps the dropped bytes for as long as this holds, up to kRowBytesMax. Call it before the first peek.
+    void keep_while(std::function<bool()> is_needed) { keeps_ = std::move(is_needed); }
+    // Goes back to the first byte if that is still kept, and keeps no more.
+    bool rewind();
+
     // Whether more may follow the bytes in hand.
     [[nodiscard]] bool has_more() const { return has_more_; }
     // A failure ends the stream, so that the bytes before it are still read.
@@ -40,6 +45,7 @@ class ByteWindow {
     void fill(std::size_t wanted);
 
     PieceSource source_;
+    std::function<bool()> keeps_;
     std::string bytes_;
     std::size_t start_ = 0;
     bool has_more_ = true;
@@ -48,6 +54,7 @@ class ByteWindow {
 
 // Each of these refers to its first argument.
 PieceSource pieces_of(std::string_view bytes);
+PieceSource rest_of(ByteWindow& window);
 PieceSource gunzipped(ByteWindow& packed, const Error& damage);
 // Guesses the encoding as the importers do. A stray byte does not end the text.
 PieceSource as_utf8(ByteWindow& encoded);

@@ -8,12 +8,18 @@
 #include <cstdio>
 #include <memory>
 #include <system_error>
+#include <tuple>
 
 #include "client/import/sheets/binary_workbook.h"
 #include "client/import/sheets/csv_rows.h"
 #include "client/import/sheets/html_table.h"
+#include "client/import/sheets/workbook_rest.h"
+#include "client/inspect/rows/formats.h"
 #include "client/inspect/rows/json_tables.h"
+#include "client/inspect/rows/packed_files.h"
 #include "client/inspect/rows/table_layout.h"
+#include "client/inspect/scan/loose_text.h"
+#include "client/inspect/scan/rest_search.h"
 
 namespace sanquan::inspect {
 namespace {
@@ -22,67 +28,114 @@ namespace {
 constexpr std::uint64_t kUnpackedBytesFree = 256U << 20U;
 constexpr std::uint64_t kUnpackedRatioMax = 200;
 constexpr int kArchiveDepthMax = 3;
+// BOUND: the packed files that are searched.
+constexpr std::size_t kSearchedFilesMax = 100'000;
 // BOUND: Excel may save all its columns, although most are empty.
 constexpr std::size_t kLineCellsMax = 16'384;
 
 using ZipArchive = std::unique_ptr<zip_t, decltype(&zip_discard)>;
 
-bool is_other_format(std::string_view text) {
-    const std::string_view start = text.substr(0, 1'024);
-    const auto controls = std::ranges::count_if(
-        start, [](unsigned char c) { return c < '\t' || (c > '\r' && c < ' '); });
-    const std::string_view line = start.substr(0, start.find('\n'));
-    const bool is_markup = line.starts_with('<') && line.find(">,") == std::string_view::npos;
-    // JSON below a comment or in a fence is no longer JSON, and it must not pass for CSV.
-    const bool is_script =
-        (line.starts_with("//") || line.starts_with("/*") || line.starts_with("```")) &&
-        start.find_first_of("{[", line.size()) == line.size() + 1;
-    return controls > 2 || is_script || is_markup || start.starts_with("%PDF") ||
-           start.starts_with("{\\rtf");
-}
+// What all layers of one file have used.
+struct Unpacking {
+    std::uint64_t file_bytes = 0;
+    std::uint64_t bytes = 0;
+    std::size_t searched_files = 0;
+};
 
-bool is_archive_litter(std::string_view name) {
-    const std::string_view last = name.substr(name.rfind('/') + 1);
-    return last.empty() || last == ".DS_Store" || last == "Thumbs.db" ||
-           (name.starts_with("__MACOSX/") && last.starts_with("._"));
+// Windows writes names in its own code page.
+std::string packed_name(const std::string& outer, std::string_view stored) {
+    ByteWindow raw(pieces_of(stored));
+    return inner_name(outer, std::string(ByteWindow(as_utf8(raw)).peek(kWindowPieceBytes)));
 }
 
 class FileTables {
   public:
-    FileTables(RowSink& sink, const Language& language, std::uint64_t file_bytes)
+    FileTables(RowSink& sink, const Language& language, Unpacking& unpacking)
         : sink_(sink),
+          rest_(sink.rest_search()),
           language_(language),
           feed_(sink, language),
-          unpacked_max_(kUnpackedBytesFree + (kUnpackedRatioMax * file_bytes)) {}
+          unpacking_(unpacking) {}
 
     // With its `path`, a ZIP file need not fit into memory.
     Status read(PieceSource source, const std::string& name, int depth,
                 const char* path = nullptr) {
-        ByteWindow bytes(std::move(source));
         const std::size_t before = feed_.tables();
-        const Status status =
-            depth > kArchiveDepthMax ? unpacks_too_far() : read_format(bytes, name, depth, path);
-        feed_.end();
-        SANQUAN_TRY(bytes.status());
-        return status && feed_.tables() == before ? feed_.no_table() : status;
+        const Status status = read_layer(std::move(source), name, depth, path);
+        const bool has_table = feed_.tables() > before;
+        if (rest_ != nullptr && !has_table) {
+            rest_->add_name(name);
+        }
+        if (rest_ != nullptr && !status) {
+            rest_->note_unread(name);
+        }
+        return status && !has_table ? feed_.no_table() : status;
     }
 
   private:
+    // From here on, success means that the bytes were read or searched, with or without a table.
+    Status read_layer(PieceSource source, const std::string& name, int depth, const char* path) {
+        ByteWindow bytes(std::move(source));
+        const Status status =
+            depth > kArchiveDepthMax ? unpacks_too_far() : read_format(bytes, name, depth, path);
+        feed_.end();
+        return bytes.status() ? status : bytes.status();
+    }
+
     Status read_format(ByteWindow& bytes, const std::string& name, int depth, const char* path) {
         const std::string_view start = bytes.peek(kWindowPieceBytes);
         if (start.starts_with("\x1F\x8B")) {
-            return read(charged(gunzipped(bytes, feed_.damaged().value())), name, depth + 1);
+            return read_layer(charged(gunzipped(bytes, feed_.damaged().value())), name, depth + 1,
+                              nullptr);
         }
         if (start.starts_with("PK\x03\x04")) {
             return read_zip(bytes, name, depth, path);
         }
-        if (imports::is_binary_workbook(start)) {
-            SANQUAN_TRY_ASSIGN(const auto all, whole(bytes));
-            return add_sheets(
-                imports::read_binary_workbook(all, language_, imports::HiddenSheets::kRead), name);
+        if (is_packed(start)) {
+            return search_packed(bytes, name, depth);
         }
+        const bool is_xls = imports::is_binary_workbook(start);
+        if (!is_xls && !is_binary_format(start)) {
+            return read_or_search_text(bytes, name);
+        }
+        Status status = is_xls ? read_xls(bytes, name) : feed_.no_table();
+        if (rest_ != nullptr && !status) {
+            rest_->add_binary(bytes);
+        }
+        return status;
+    }
+
+    Status read_xls(ByteWindow& bytes, const std::string& name) {
+        SANQUAN_TRY_ASSIGN(const auto all, whole(bytes));
+        const auto sheets =
+            imports::read_binary_workbook(all, language_, imports::HiddenSheets::kRead);
+        SANQUAN_TRY(add_sheets(sheets, name));
+        if (rest_ != nullptr && has_xls_extras(all)) {
+            RestSearch in_cells;
+            SANQUAN_TRY(FileTables(in_cells, language_, unpacking_).add_sheets(sheets, ""));
+            in_cells.end_table();
+            RestSearch in_bytes;
+            in_bytes.add_binary(bytes);
+            rest_->add_excess(in_bytes, in_cells);
+            rest_->note_unread(inner_name(name, "#comments-and-objects"));
+        }
+        return {};
+    }
+
+    Status read_or_search_text(ByteWindow& bytes, const std::string& name) {
+        const std::size_t before = feed_.tables();
         ByteWindow text(as_utf8(bytes));
-        const Status status = read_text(text, name);
+        // A reader may take many lines before it finds that they are no table.
+        text.keep_while([&] { return rest_ != nullptr && feed_.tables() == before; });
+        Status status = read_text(text, name);
+        if (rest_ != nullptr && (!status || feed_.tables() == before)) {
+            // Prose and markup are then searched in full, but a damaged file stays unread.
+            if (text.rewind() && !status && status.error().code == Code::kBadEncoding &&
+                status.error().context != feed_.damaged().value().context) {
+                status = {};
+            }
+            rest_->add_text(rest_of(text));
+        }
         return text.status() ? status : text.status();
     }
 
@@ -94,6 +147,9 @@ class FileTables {
         if (imports::is_markup_table(start)) {
             SANQUAN_TRY_ASSIGN(const auto page, whole(text));
             SANQUAN_TRY_ASSIGN(const auto sheet, imports::read_html_tables(page, language_));
+            if (rest_ != nullptr) {
+                rest_->add_text(pieces_of(outside_html_cells(page)));
+            }
             return add_sheet(sheet, name);
         }
         const auto from_ink = [](std::string_view part) {
@@ -170,7 +226,7 @@ class FileTables {
         return {};
     }
 
-    Status read_zip(ByteWindow& bytes, const std::string& name, int depth, const char* path) {
+    Result<ZipArchive> open_zip(ByteWindow& bytes, const char* path) const {
         ZipArchive archive(path == nullptr ? nullptr : zip_open(path, ZIP_RDONLY, nullptr),
                            zip_discard);
         if (path == nullptr) {
@@ -181,44 +237,52 @@ class FileTables {
                 zip_source_free(source);
             }
         }
-        if (!archive) {
-            return feed_.damaged();
-        }
-        const auto has = [&](const char* part) {
-            return zip_name_locate(archive.get(), part, ZIP_FL_NOCASE) >= 0;
-        };
-        const bool is_office = has("[Content_Types].xml") || has("xl/workbook.xml");
-        for (zip_uint64_t i = 0; std::cmp_less(i, zip_get_num_entries(archive.get(), 0)); ++i) {
-            zip_stat_t entry{};
-            if (zip_stat_index(archive.get(), i, ZIP_FL_ENC_RAW, &entry) != 0) {
-                return feed_.damaged();
-            }
-            SANQUAN_TRY(is_office ? charge(entry.size)
-                                  : read_entry(archive.get(), entry, name, depth));
-        }
-        if (!is_office) {
-            return {};
-        }
-        SANQUAN_TRY_ASSIGN(const auto all, whole(bytes));
-        return add_sheets(imports::read_workbook(all, language_, imports::HiddenSheets::kRead),
-                          name);
+        return archive ? Result<ZipArchive>(std::move(archive)) : feed_.damaged();
     }
 
-    Status read_entry(zip_t* archive, const zip_stat_t& entry, const std::string& outer,
-                      int depth) {
-        if (is_archive_litter(entry.name)) {
-            return {};
+    Status read_zip(ByteWindow& bytes, const std::string& name, int depth, const char* path) {
+        const auto opened = open_zip(bytes, path);
+        if (!opened) {
+            SANQUAN_TRY(search_packed(bytes, name, depth));
+            return tl::unexpected(opened.error());
         }
-        if (++files_ > kTablesMax) {
-            return feed_.too_many_tables();
+        zip_t* archive = opened->get();
+        const auto has = [&](const char* part) {
+            return zip_name_locate(archive, part, ZIP_FL_NOCASE) >= 0;
+        };
+        const bool is_office = has("[Content_Types].xml") || has("xl/workbook.xml");
+        imports::WorkbookRest workbook;
+        Status status = is_office ? read_xlsx(bytes, name, workbook) : Status();
+        for (zip_uint64_t i = 0; std::cmp_less(i, zip_get_num_entries(archive, 0)); ++i) {
+            zip_stat_t entry{};
+            if (zip_stat_index(archive, i, ZIP_FL_ENC_RAW, &entry) != 0) {
+                return feed_.damaged();
+            }
+            if (is_office && (rest_ == nullptr || (status && workbook.read_parts.contains(i)))) {
+                SANQUAN_TRY(charge(entry.size));
+            } else if (!is_archive_litter(entry.name)) {
+                status = !is_office && ++files_ > kTablesMax ? feed_.too_many_tables() : status;
+                SANQUAN_TRY(read_entry(unzipped(archive, i), packed_name(name, entry.name), depth,
+                                       /*is_counted=*/status && !is_office));
+            }
         }
-        // Windows writes names in its own code page.
-        ByteWindow raw_name(pieces_of(entry.name));
-        const std::string name =
-            inner_name(outer, std::string(ByteWindow(as_utf8(raw_name)).peek(kWindowPieceBytes)));
-        const std::unique_ptr<zip_file_t, decltype(&zip_fclose)> file(
-            zip_fopen_index(archive, entry.index, 0), zip_fclose);
-        const auto unzipped = [&](std::string& out) -> Result<bool> {
+        return status;
+    }
+
+    Status read_xlsx(ByteWindow& bytes, const std::string& name, imports::WorkbookRest& workbook) {
+        SANQUAN_TRY_ASSIGN(const auto all, whole(bytes));
+        SANQUAN_TRY(add_sheets(imports::read_whole_workbook(all, language_, workbook), name));
+        feed_.end();
+        if (rest_ != nullptr) {
+            rest_->add_text(pieces_of(workbook.text));
+        }
+        return {};
+    }
+
+    PieceSource unzipped(zip_t* archive, zip_uint64_t index) const {
+        const std::shared_ptr<zip_file_t> file = std::unique_ptr<zip_file_t, decltype(&zip_fclose)>(
+            zip_fopen_index(archive, index, 0), zip_fclose);
+        return [this, file](std::string& out) -> Result<bool> {
             const std::size_t start = out.size();
             out.resize(start + kWindowPieceBytes);
             const zip_int64_t count =
@@ -226,8 +290,34 @@ class FileTables {
             out.resize(start + static_cast<std::size_t>(std::max<zip_int64_t>(count, 0)));
             return count < 0 ? feed_.damaged() : Result<bool>(count > 0);
         };
-        if (const Status status = read(charged(unzipped), name, depth + 1); !status) {
-            sink_.skip_file(name, status.error());
+    }
+
+    // Their tables are not counted, because a buyer's browser could not count them again.
+    Status search_packed(ByteWindow& bytes, const std::string& outer, int depth) {
+        const auto search = [&](std::string_view name, const PieceSource& content) -> Status {
+            SANQUAN_TRY(read_entry(content, packed_name(outer, name), depth, /*is_counted=*/false));
+            // libarchive would unpack what is left in order to skip it, and nothing would bound that.
+            for (ByteWindow left(charged(content)); !left.peek(1).empty();) {
+                left.drop(left.peek(1).size());
+            }
+            return charge(0);
+        };
+        return rest_ == nullptr ? Status()
+                                : read_packed_files(bytes, feed_.damaged().value(), search);
+    }
+
+    Status read_entry(const PieceSource& content, const std::string& name, int depth,
+                      bool is_counted) {
+        if (is_counted) {
+            if (const Status status = read(charged(content), name, depth + 1); !status) {
+                sink_.skip_file(name, status.error());
+            }
+        } else if (rest_ == nullptr || ++unpacking_.searched_files > kSearchedFilesMax) {
+            return feed_.too_many_tables();
+        } else {
+            // A failure is noted as an unread part.
+            std::ignore =
+                FileTables(*rest_, language_, unpacking_).read(charged(content), name, depth + 1);
         }
         return charge(0);
     }
@@ -253,8 +343,9 @@ class FileTables {
     }
 
     Status charge(std::uint64_t bytes) {
-        unpacked_ += std::min(bytes, unpacked_max_ + 1);
-        return unpacked_ > unpacked_max_ ? unpacks_too_far() : Status();
+        const std::uint64_t most = kUnpackedBytesFree + (kUnpackedRatioMax * unpacking_.file_bytes);
+        unpacking_.bytes += std::min(bytes, most + 1);
+        return unpacking_.bytes > most ? unpacks_too_far() : Status();
     }
 
     PieceSource charged(PieceSource source) {
@@ -267,10 +358,10 @@ class FileTables {
     }
 
     RowSink& sink_;
+    RestSearch* rest_;
     Language language_;
     TableFeed feed_;
-    std::uint64_t unpacked_max_;
-    std::uint64_t unpacked_ = 0;
+    Unpacking& unpacking_;
     std::size_t files_ = 0;
 };
 
@@ -296,12 +387,14 @@ Status load_rows(const std::filesystem::path& file, RowSink& sink, const Languag
     };
     std::error_code is_pipe;
     const std::uintmax_t bytes = std::filesystem::file_size(file, is_pipe);
-    return FileTables(sink, language, is_pipe ? 0 : bytes)
+    Unpacking unpacking{.file_bytes = is_pipe ? 0 : bytes};
+    return FileTables(sink, language, unpacking)
         .read(pieces, "", 0, is_pipe ? nullptr : file.c_str());
 }
 
 Status read_rows(std::string_view bytes, RowSink& sink, const Language& language) {
-    return FileTables(sink, language, bytes.size()).read(pieces_of(bytes), "", 0);
+    Unpacking unpacking{.file_bytes = bytes.size()};
+    return FileTables(sink, language, unpacking).read(pieces_of(bytes), "", 0);
 }
 
 }  // namespace sanquan::inspect

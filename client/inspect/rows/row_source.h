@@ -21,6 +21,8 @@ constexpr std::size_t kHeadingBytesMax = 256;
 // They live only during the call that is given them.
 using Cells = std::span<const std::string_view>;
 
+class RestSearch;
+
 class RowSink {
   public:
     virtual ~RowSink() = default;
@@ -35,6 +37,8 @@ class RowSink {
     // A title, a note, a total or the envelope of JSON records. It is no row, but it may hold identifiers.
     virtual void add_margin(Cells cells) = 0;
     virtual void end_table() = 0;
+    // Takes all that is in no table. Without one, those bytes are not read.
+    virtual RestSearch* rest_search() { return nullptr; }
     // A file in an archive could not be read, or not to its end. No table is open.
     virtual void skip_file(const std::string& name, const Error& reason) = 0;
 };

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "client/inspect/scan/cue.h"
 #include "client/inspect/scan/number_checks.h"
 #include "client/inspect/scan/plain_form.h"
 
@@ -10,6 +11,9 @@ namespace {
 
 constexpr std::size_t kCueBytesMax = 24;
 constexpr std::uint64_t kWeakHitsMin = 3;
+// So many hits count against any word, if they outnumber the other numbers by these odds.
+constexpr std::uint64_t kDoubtfulHitsMin = 10;
+constexpr std::uint64_t kClearOdds = 4;
 
 // The lengths of the groups in which people type these numbers. The longer of two that begin alike comes first.
 constexpr std::string_view kDigitGroupings[] = {"44443", "44442", "44441", "4444", "6444",
@@ -63,6 +67,12 @@ std::string_view take_digits(std::string_view text, std::size_t& at, DigitBuffer
         at += first;
         return {buffer.data(), first};
     }
+    // A sole trader's tax number, like that of a disability card, is an ID number and two more digits.
+    if (const auto head = text.substr(at, kIdNumberDigits);
+        first == kIdNumberDigits + 2 && check_id_number(head) == Likeness::kStrong) {
+        at += first;
+        return head;
+    }
     const char gap = byte_at(text, at + first);
     if (first < 3 || (gap != ' ' && gap != '-' && gap != '.') ||
         digits_at(text, at + first + 1) < 3) {
@@ -102,16 +112,26 @@ std::size_t after_calling_code(std::string_view text, std::size_t start) {
     return byte_at(rest, at) == '1' && digits_at(rest, at) <= 11 ? start + at : start;
 }
 
-// Whether what follows makes the digits an amount, a decimal, a longer code or an e-mail address.
+// Whether what follows makes the digits a decimal or an e-mail address. Programs add .0 or .00 to whole numbers.
 bool continues_number(std::string_view rest) {
-    if (rest.starts_with(".0") && digits_at(rest, 1) == 1) {
-        rest.remove_prefix(2);  // pandas writes a column of integers so once it has a gap
+    const bool has_fraction = rest.starts_with('.') || (rest.starts_with(',') && rest.size() == 3);
+    return rest.starts_with('@') ||
+           (has_fraction &&
+            rest.substr(1, digits_at(rest, 1)).find_first_not_of('0') != std::string_view::npos);
+}
+
+// Whether a unit or the rest of a code follows. The 元 of 元谋县 is no unit.
+bool has_unit_or_tail(std::string_view rest) {
+    if (rest.empty()) {
+        return false;
     }
-    const char next = byte_at(rest, 0);
-    return is_ascii_letter(next) || next == '@' || next == '%' ||
-           (next == '.' && digits_at(rest, 1) > 0) ||
-           (next == ',' && rest.size() == 3 && digits_at(rest, 1) == 2) || rest.starts_with("元") ||
-           rest.starts_with(" 元") || rest.starts_with("美元");
+    for (const std::string_view unit : {"元", " 元", "美元", ".00元"}) {
+        if (rest.starts_with(unit)) {
+            constexpr std::string_view kHanFirstBytes = "\xe4\xe5\xe6\xe7\xe8\xe9";
+            return kHanFirstBytes.find(byte_at(rest, unit.size())) == std::string_view::npos;
+        }
+    }
+    return is_ascii_letter(rest[0]) || rest[0] == '%';
 }
 
 // Whether the digits are the tail of a code, a link or a negative number.
@@ -123,13 +143,13 @@ bool is_attached(std::string_view before) {
            (last == '/' && (is_ascii_letter(earlier) || before.starts_with("http")));
 }
 
-Cue cue_before(std::string_view before) {
+std::string_view words_before(std::string_view before) {
     std::size_t start = before.size();
     while (start > 0 && before.size() - start < kCueBytesMax &&
            !is_ascii_digit(before[start - 1])) {
         --start;
     }
-    return cue_of(before.substr(start));
+    return before.substr(start);
 }
 
 }  // namespace
@@ -145,19 +165,27 @@ void IdentifierTally::add(std::string_view cell, CellType type) {
             has_sign |= c == '@';
             has_wide |= c == '\xef' || c == '\xe2' || c == '\xe3' || c == '\xc2';
         }
-        is_found = has_wide ? add_text(with_narrow_forms(cell))
-                            : (digits >= 11 || has_sign) && add_text(cell);
+        is_found = has_wide ? add_text(with_narrow_forms(cell), type)
+                            : (digits >= 11 || has_sign) && add_text(cell, type);
     }
     if (!is_found && (type == CellType::kInteger || type == CellType::kNumber) && cell != "0") {
         ++quantities_;
     }
 }
 
-bool IdentifierTally::add_text(std::string_view text) {
+void IdentifierTally::add_line(std::span<const std::string_view> cells) {
+    std::string line;
+    for (const std::string_view cell : cells) {
+        line.append(cell).append(cell.empty() ? "" : ";");
+    }
+    add(line, CellType::kString);
+}
+
+bool IdentifierTally::add_text(std::string_view text, CellType type) {
     bool is_found = false;
     for (std::size_t at = 0; at < text.size();) {
         if (is_ascii_digit(text[at])) {
-            const std::size_t end = add_number(text, at);
+            const std::size_t end = add_number(text, at, type);
             is_found |= end > 0;
             at = end > 0 ? end : at + digits_at(text, at);
         } else {
@@ -168,7 +196,7 @@ bool IdentifierTally::add_text(std::string_view text) {
     return is_found;
 }
 
-std::size_t IdentifierTally::add_number(std::string_view text, std::size_t start) {
+std::size_t IdentifierTally::add_number(std::string_view text, std::size_t start, CellType type) {
     const std::string_view before = text.substr(0, start);
     const bool is_fraction =
         before.ends_with('.')
@@ -181,50 +209,77 @@ std::size_t IdentifierTally::add_number(std::string_view text, std::size_t start
     const bool is_dialled = end > start && before.ends_with('+');
     DigitBuffer buffer{};
     const std::string_view digits = take_digits(text, end, buffer);
-    if (digits.empty() || continues_number(text.substr(end))) {
+    if (digits.empty() ||
+        (continues_number(text.substr(end)) && check_id_number(digits) != Likeness::kStrong)) {
         return 0;
     }
-    const Cue cue = is_dialled ? Cue::kMobile : cue_before(before);
+    const std::string_view words = words_before(before);
     // Groups in the middle of a list of numbers line up by chance.
-    const bool is_listed = digits_at(text, start) < 11 && before.ends_with(' ') &&
+    const bool is_listed = before.ends_with(' ') && digits_at(text, start) < kMobileDigits &&
                            is_ascii_digit(byte_at(text, start - 2));
-    return add_digits(digits, cue, is_listed || is_attached(before)) ? end : 0;
+    const Setting setting{.words = words,
+                          .is_dialled = is_dialled,
+                          .is_doubtful = is_listed || is_attached(before) ||
+                                         has_unit_or_tail(text.substr(end)) ||
+                                         ends_with_other_cue(words),
+                          .is_in_text = type == CellType::kString};
+    return add_digits(digits, setting) ? end : 0;
 }
 
-bool IdentifierTally::add_digits(std::string_view digits, Cue cue, bool needs_cue) {
+bool IdentifierTally::add_digits(std::string_view digits, const Setting& setting) {
     constexpr std::array kChecks = {check_id_number, check_mobile, check_bank_card};
     for (std::size_t kind = 0; kind < kChecks.size(); ++kind) {
         const Likeness likeness = kChecks[kind](digits);
-        const bool is_named = cue == static_cast<Cue>(kind);
-        const bool is_sure = kind == 0 && likeness == Likeness::kStrong;
-        if (likeness != Likeness::kNone &&
-            (is_named || is_sure || (!needs_cue && cue != Cue::kOther))) {
-            ++hits_[kind].passed;
-            hits_[kind].strong += likeness == Likeness::kStrong ? 1U : 0U;
-            hits_[kind].named += is_named ? 1U : 0U;
+        if (likeness == Likeness::kNone) {
+            continue;
+        }
+        const bool is_strong = likeness == Likeness::kStrong;
+        const bool is_sure = (kind == kIdNumberCue && is_strong) ||
+                             (kind == kMobileCue && setting.is_dialled) ||
+                             cues_in(setting.words)[kind];
+        Hits& hits = hits_[kind];
+        if (setting.is_doubtful && !is_sure) {
+            ++hits.doubtful_passed;
             return true;
         }
+        ++hits.passed;
+        hits.strong += is_strong ? 1U : 0U;
+        hits.sure += is_sure ? 1U : 0U;
+        hits.in_text += !is_sure && setting.is_in_text ? 1U : 0U;
+        return true;
     }
-    // Companies' credit codes begin with 9 and landlines with 0, and both share columns with people's numbers.
-    hits_[0].failed += (digits.size() == 15 || digits.size() == 18) && digits[0] != '9' ? 1U : 0U;
-    if (cue != Cue::kOther) {
-        hits_[1].failed += digits.size() == 11 && digits[0] != '0' ? 1U : 0U;
-        hits_[2].failed += digits.size() >= 15 ? 1U : 0U;
-    }
+    add_failure(digits, setting.is_doubtful ? &Hits::doubtful_failed : &Hits::failed);
     return false;
 }
 
+void IdentifierTally::add_failure(std::string_view digits, std::uint64_t Hits::* count) {
+    // Companies' credit codes begin with 9 and landlines with 0, and both share columns with people's numbers.
+    hits_[0].*count += (digits.size() == 15 || digits.size() == 18) && digits[0] != '9' ? 1U : 0U;
+    hits_[1].*count += digits.size() == 11 && digits[0] != '0' ? 1U : 0U;
+    hits_[2].*count += digits.size() >= 15 ? 1U : 0U;
+}
+
 std::array<std::uint64_t, 4> IdentifierTally::counts(std::string_view heading) const {
-    const Cue cue = cue_of(heading);
+    const Cues cues = cues_in(heading);
     std::array<std::uint64_t, 4> found = {0, 0, 0, emails_};
     for (std::size_t kind = 0; kind < hits_.size(); ++kind) {
         const Hits& hits = hits_[kind];
-        const bool is_sure = kind == 0 && hits.strong > hits.failed;
-        const bool is_usual = cue != Cue::kOther &&
+        const std::uint64_t all = hits.passed + hits.doubtful_passed;
+        const bool is_clear =
+            all >= kDoubtfulHitsMin &&
+            all > kClearOdds * std::max(hits.failed + hits.doubtful_failed, quantities_);
+        const bool is_usual = (!cues[kOtherCue] || hits.in_text > 0) &&
                               hits.passed > std::max(hits.failed, quantities_) &&
                               (hits.strong > 0 || hits.passed >= kWeakHitsMin);
-        found[kind] =
-            cue == static_cast<Cue>(kind) || is_sure || is_usual ? hits.passed : hits.named;
+        if (cues[kind] || is_clear) {
+            found[kind] = all;
+        } else if (is_usual || (kind == kIdNumberCue && hits.strong > hits.failed)) {
+            found[kind] = hits.passed;
+        } else {
+            const bool beats_chance =
+                kind == kMobileCue && hits.strong > 0 && kClearOdds * hits.in_text > hits.failed;
+            found[kind] = hits.sure + (beats_chance ? hits.in_text : 0);
+        }
     }
     return found;
 }

@@ -1,21 +1,24 @@
 // Finds people's identifiers in the cells of one column. One thread for each tally.
 //
-// A tenth of all numbers pass a card's check, so a hit counts only where a word names it or most of its like pass too.
+// A valid ID number always counts. Other numbers pass their checks by chance, a tenth of them that of a card, so they count where a word
+// names them or enough of their like pass too. A word for money or orders only raises how many are enough.
 #pragma once
 
 #include <array>
 #include <cstdint>
+#include <span>
 #include <string>
 #include <string_view>
 
 #include "client/inspect/scan/cell_type.h"
-#include "client/inspect/scan/cue.h"
 
 namespace sanquan::inspect {
 
 class IdentifierTally {
   public:
     void add(std::string_view cell, CellType type);
+    // Joins the cells, because a word such as 电话 or 合计 often has one of its own.
+    void add_line(std::span<const std::string_view> cells);
     // ID numbers, mobile numbers, bank cards and e-mail addresses.
     [[nodiscard]] std::array<std::uint64_t, 4> counts(std::string_view heading) const;
 
@@ -23,14 +26,27 @@ class IdentifierTally {
     struct Hits {
         std::uint64_t passed = 0;
         std::uint64_t strong = 0;  // of those that passed
-        std::uint64_t named = 0;   // of those that passed, by a word in the cell
-        std::uint64_t failed = 0;  // of the right length
+        std::uint64_t sure =
+            0;  // of those that passed: valid ID numbers, and those that their cell names
+        std::uint64_t in_text = 0;  // of the others that passed
+        std::uint64_t failed = 0;   // of the right length
+        // These look like amounts or parts of codes, and are in none of the counts above.
+        std::uint64_t doubtful_passed = 0;
+        std::uint64_t doubtful_failed = 0;
+    };
+    // What surrounds a number.
+    struct Setting {
+        std::string_view words;  // before it
+        bool is_dialled = false;
+        bool is_doubtful = false;
+        bool is_in_text = false;
     };
 
-    bool add_text(std::string_view text);
+    bool add_text(std::string_view text, CellType type);
     // The end of the identifier that starts there, or 0.
-    std::size_t add_number(std::string_view text, std::size_t start);
-    bool add_digits(std::string_view digits, Cue cue, bool needs_cue);
+    std::size_t add_number(std::string_view text, std::size_t start, CellType type);
+    bool add_digits(std::string_view digits, const Setting& setting);
+    void add_failure(std::string_view digits, std::uint64_t Hits::* count);
 
     std::array<Hits, 3> hits_{};
     std::uint64_t emails_ = 0;

@@ -28,7 +28,7 @@ Likeness check_id_number(std::string_view digits) {
     }
     int sum = 0;
     for (const char digit : digits) {
-        sum = sum * 2 + (digit == 'x' ? 10 : digit - '0');
+        sum = sum * 2 + (ascii_lower(digit) == 'x' ? 10 : digit - '0');
     }
     if (sum % 11 == 1) {
         return Likeness::kStrong;

@@ -1,10 +1,14 @@
 // Whether a string of digits can be a person's number. Any thread.
 #pragma once
 
+#include <cstddef>
 #include <cstdint>
 #include <string_view>
 
 namespace sanquan::inspect {
+
+inline constexpr std::size_t kIdNumberDigits = 18;
+inline constexpr std::size_t kMobileDigits = 11;
 
 // Other numbers pass a weak check so often that one alone means nothing.
 enum class Likeness : std::uint8_t { kNone, kWeak, kStrong };

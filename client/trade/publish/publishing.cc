@@ -308,6 +308,7 @@ class PublishRun {
         SANQUAN_TRY_ASSIGN(
             const auto found,
             load_file_inspection(session_, seller_.folder, file_.served(), file_.fingerprint()));
+        warn_of_unread_parts(session_, file_.served().path, found);
         SANQUAN_TRY_ASSIGN(const auto expected, load_expectation(known, found));
         EditionCheck& check = result_.check.emplace(check_edition(session_, found, expected));
         if (check.refusal != Code::kOk) {

@@ -13,6 +13,7 @@
 
 #include "client/inspect/inspection_text.h"
 #include "client/inspect/scan/identifiers.h"
+#include "client/inspect/scan/rest_search.h"
 #include "client/seller/fingerprints.h"
 #include "client/support/open_file.h"
 #include "client/support/read_file.h"
@@ -50,6 +51,8 @@ Result<inspect::Inspection> inspect_stored_object(const Language& language,
         inspect::Inspection skipped;
         skipped.not_inspected = "too_large";
         skipped.bytes = size;
+        skipped.skipped_files = 1;
+        skipped.unread_parts.emplace_back(inspect::kWholeFile);
         return skipped;
     }
     source.persist_while([] { return true; });
@@ -183,6 +186,14 @@ std::vector<inspect::Column> expected_columns(const inspect::Inspection& file) {
         }
     }
     return columns;
+}
+
+void warn_of_unread_parts(const Session& session, const std::filesystem::path& file,
+                          const inspect::Inspection& result) {
+    if (result.skipped_files > 0) {
+        session.warn(session.say("{0}: {1}", "{0}：{1}", visible(file.filename().string()),
+                                 inspect::unread_text(session, result)));
+    }
 }
 
 void warn_of_unsigned_inspection(const Session& session, const std::string& name, Code refusal) {

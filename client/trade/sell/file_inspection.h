@@ -35,4 +35,7 @@ std::vector<inspect::Column> expected_columns(const inspect::Inspection& file);
 // The sale or the edition goes on without its inspection.
 void warn_of_unsigned_inspection(const Session& session, const std::string& name, Code refusal);
 
+void warn_of_unread_parts(const Session& session, const std::filesystem::path& file,
+                          const inspect::Inspection& result);
+
 }  // namespace sanquan::trade

@@ -184,9 +184,11 @@ Status inspect_sale(const Session& session, const SellingParty& party, Sale& sal
     if (sale.has_file()) {
         SANQUAN_TRY_ASSIGN(inside.file, load_file_inspection(session, party.folder, sale.file,
                                                              to_hex(sale.fingerprint)));
+        warn_of_unread_parts(session, sale.file.path, inside.file);
     }
     if (!sale.sample.empty()) {
         inside.sample = inspect::inspect_bytes(sale.sample);
+        warn_of_unread_parts(session, sale.options.sample.text, inside.sample);
         const auto fit = inspect::fit_of_sample(inside.sample, inside.file);
         if (sale.has_file() && !fit.missing.empty()) {
             inside.misfit = session.say("{0} Buyers will not accept the delivery.",

@@ -2,7 +2,7 @@
 <script setup lang="ts">
 import { count, NoticeBar, t } from '../../frame';
 import ColumnTable from './ColumnTable.vue';
-import { findingText, labelOf, notInspectedText, type Column, type Inspection } from './result';
+import { findingText, labelOf, notInspectedText, unreadText, type Column, type Inspection } from './result';
 
 defineProps<{ result?: Inspection; findings: Column[]; advice: string; remarks: string[] }>();
 </script>
@@ -12,8 +12,7 @@ defineProps<{ result?: Inspection; findings: Column[]; advice: string; remarks: 
     <p v-if="!result" class="desk-hint" role="status">
       {{ t('正在本机检查文件…', 'Inspecting the file on this computer…') }}
     </p>
-    <p v-else-if="!result.inspected" class="desk-hint">{{ notInspectedText(result) }}</p>
-    <details v-else>
+    <details v-else-if="result.inspected">
       <summary class="desk-hint">
         {{
           t(
@@ -24,6 +23,11 @@ defineProps<{ result?: Inspection; findings: Column[]; advice: string; remarks: 
       </summary>
       <ColumnTable :result="result" />
     </details>
+    <NoticeBar v-if="result && (!result.inspected || result.skipped_files)" kind="warn">
+      <p v-if="!result.inspected">{{ notInspectedText(result) }}</p>
+      <p v-if="result.skipped_files" translate="no">{{ unreadText(result) }}</p>
+      <p>{{ t('命令 sanquan inspect 可在更多格式中查找个人标识。', 'The command “sanquan inspect” searches more formats for identifiers of people.') }}</p>
+    </NoticeBar>
     <NoticeBar v-if="remarks.length" kind="warn">
       <p v-for="remark in remarks" :key="remark" translate="no">{{ remark }}</p>
     </NoticeBar>

@@ -49,14 +49,6 @@ function gapsText({ empty, sheet }: Column): string {
       </tbody>
     </table>
   </div>
-  <p v-if="result.skipped_files" class="muted">
-    {{
-      t(
-        `压缩包内有 ${count(result.skipped_files)} 个文件未能检查。`,
-        `Files in the archive that were not inspected: ${count(result.skipped_files)}.`,
-      )
-    }}
-  </p>
 </template>
 
 <style scoped>

@@ -5,7 +5,7 @@ import { computed } from 'vue';
 import { count, date, NoticeBar, PartyName, sizeText, t, visible } from '../../frame';
 import ColumnTable from './ColumnTable.vue';
 import { provenDifferences } from './differences';
-import { namesText } from './result';
+import { namesText, unreadText } from './result';
 
 const { inspections } = defineProps<{ inspections: api.FileInspections; isProvided?: boolean }>();
 const counted = computed(() => inspections.office ?? inspections.seller);
@@ -47,6 +47,9 @@ const figures = ({ result, made_ms }: api.SignedInspection) => [
           )
         }}
       </p>
+      <NoticeBar v-if="counted.result.skipped_files" kind="warn">
+        <p>{{ unreadText(counted.result) }}</p>
+      </NoticeBar>
       <p v-if="inspections.before">
         {{
           t(
@@ -65,7 +68,7 @@ const figures = ({ result, made_ms }: api.SignedInspection) => [
                 : t('由卖方自行统计并签署：', 'The seller counted and signed this: ')
           }}<PartyName :id="counted.signer" />
         </p>
-        <p v-if="!counted.result.identifiers">
+        <p v-if="!counted.result.identifiers && !counted.result.skipped_files">
           {{
             t(
               '未发现身份证号、手机号、银行卡号或电子邮箱，但这不等于数据已匿名化。',

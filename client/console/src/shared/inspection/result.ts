@@ -55,7 +55,7 @@ export function identifiersText({ kinds }: Column): string {
 
 export function findingText(column: Column): string {
   const [name, found] = [namesText([column]), identifiersText(column)];
-  if (column.name === NOTES_COLUMN) return t(`标题或附注含有 ${found}。`, `The titles and notes hold ${found}.`);
+  if (column.name === NOTES_COLUMN) return t(`表格以外的文字含有 ${found}。`, `The text outside the tables holds ${found}.`);
   return t(`“${name}”列含有 ${found}。`, `The column “${name}” holds ${found}.`);
 }
 
@@ -66,6 +66,13 @@ export const notInspectedText = ({ reason }: Inspection) =>
         'Not inspected: the file is too large for a browser. Use the command line.',
       )
     : t('未检查：该文件不是表格，或已损坏。', 'Not inspected: the file is not a table, or it is damaged.');
+
+/** Empty if all was read. A signed inspection has only the number of the unread parts. */
+export function unreadText({ skipped_files: all = 0, unread_parts: names = [] }: Inspection): string {
+  const named = [...names.map((name) => visible(name)), ...(names.length < all ? ['…'] : [])].join(t('、', ', '));
+  const parts = names.length ? named : t(`${count(all)} 个部分`, `${count(all)} of the file’s parts`);
+  return all ? t(`未能完整读取：${parts}。其中可能含有个人标识。`, `Not read in full: ${parts}. Identifiers of people may be there.`) : '';
+}
 
 export function inspect(file: Blob, signal?: AbortSignal): Promise<Inspection> {
   const worker = new Worker(new URL('../scan/worker.ts', import.meta.url));

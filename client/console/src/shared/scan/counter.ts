@@ -9,6 +9,7 @@ import { INSPECTOR_VERSION, NOTES_COLUMN, type Column, type Inspection } from '.
 import { plainForm } from './plain-form';
 
 export const TABLES_MAX = 1000;
+const UNREAD_NAMES_MAX = 20;
 const [COLUMNS_MAX, FILE_COLUMNS_MAX, ROWS_MAX, HEADING_BYTES_MAX] = [4096, 100_000, 1 << 23, 256];
 
 interface Table {
@@ -53,8 +54,8 @@ const repeatsIn = ({ hashes }: Table) =>
     .sort()
     .reduce((sum, hash, at, all) => sum + Number(hash === all[at - 1]), 0);
 
-function counted(name: string, tally: IdentifierTally, type = 'string', empty = 0): Column {
-  const [id_number, mobile, bank_card, email] = tally.counts(name);
+function counted(name: string, kinds: number[], type = 'string', empty = 0): Column {
+  const [id_number, mobile, bank_card, email] = kinds;
   const identifiers = id_number + mobile + bank_card + email;
   return {
     name,
@@ -67,7 +68,8 @@ function counted(name: string, tally: IdentifierTally, type = 'string', empty = 
 
 export class Counter {
   readonly tables: Table[] = [];
-  skippedFiles = 0;
+  private readonly unread: string[] = [];
+  private readonly loose = [0, 0, 0, 0];
   private table: Table = { name: '', columns: [], hashes: [] };
   private readonly names = new Set<string>();
   private readonly notes = new IdentifierTally();
@@ -131,17 +133,30 @@ export class Counter {
     this.notes.add(`${cells.filter(Boolean).join(';')};`);
   }
 
+  /** A text that belongs to no table is judged alone. */
+  addText(text: string): void {
+    const tally = new IdentifierTally();
+    tally.add(text);
+    tally.counts('').forEach((found, kind) => (this.loose[kind] += found));
+  }
+
+  noteUnread(name: string): void {
+    this.addText(name);
+    this.unread.push(bytesOf(name) > HEADING_BYTES_MAX || holdsIdentifier(name) ? `#${this.unread.length + 1}` : name);
+  }
+
   finish(bytes: number, failure?: string): Inspection {
     const { sheets } = this;
     const columns = sheets.flatMap(({ name: sheet, columns: all, hashes }): Column[] =>
       all.map(({ name, tally, type, filled }) => ({
-        ...counted(name, tally, type, hashes.length - filled),
+        ...counted(name, tally.counts(name), type, hashes.length - filled),
         ...(sheet && sheets.length > 1 && { sheet }),
       })),
     );
-    const notes = counted(NOTES_COLUMN, this.notes);
+    const notes = counted(NOTES_COLUMN, this.notes.counts('').map((found, kind) => found + this.loose[kind]));
     if (notes.identifiers) columns.push(notes);
-    const common = { version: INSPECTOR_VERSION, bytes, identifiers: sumOf(columns.map((one) => one.identifiers)) };
+    const { unread } = this;
+    const common = { version: INSPECTOR_VERSION, bytes, identifiers: sumOf(columns.map((one) => one.identifiers)), ...(unread.length > 0 && { skipped_files: unread.length, unread_parts: unread.slice(0, UNREAD_NAMES_MAX) }) };
     if (failure || sheets.length === 0) {
       const findings = columns.filter((one) => one.identifiers).map((one) => ({ ...one, empty: 0 }));
       return {
@@ -158,7 +173,6 @@ export class Counter {
       inspected: true,
       rows: sumOf(sheets.map(({ hashes }) => hashes.length)),
       repeated_rows: sumOf(sheets.map(repeatsIn)),
-      ...(this.skippedFiles > 0 && { skipped_files: this.skippedFiles }),
       ...(sheets.length > 1 && { sheets: sheets.map(({ name, hashes }) => ({ name, rows: hashes.length })) }),
       columns,
     };

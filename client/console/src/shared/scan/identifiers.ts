@@ -1,12 +1,12 @@
 // Finds people's identifiers in the cells of one column. client/inspect/scan/identifiers.cc gives the reason for each rule.
 import { bytesOf } from '../sheets/cells';
 import { typeOf } from './cell-type';
-import { BANK_CARD, cueOf, ID_NUMBER, MOBILE, OTHER } from './cue';
+import { BANK_CARD, endsWithOtherCue, hasCue, ID_NUMBER, MOBILE, OTHER } from './cue';
 import { CHECKS } from './number-checks';
 import { withNarrowForms } from './plain-form';
 
 const CUE_BYTES_MAX = 24;
-const WEAK_HITS_MIN = 3;
+const [WEAK_HITS_MIN, DOUBTFUL_HITS_MIN, CLEAR_ODDS] = [3, 10, 4];
 const GROUPINGS = '44443 44442 44441 4444 6444 64224 684 3384 465 344 335 434 443 38 74'.split(' ');
 
 /** An X can be the 18th digit, and two groups around a point are a decimal. */
@@ -21,7 +21,9 @@ function groupedPatterns(grouping: string): string[] {
 
 const DIGITS = new RegExp(['\\d{17}x', '\\d{11,19}(?!\\d)', ...GROUPINGS.flatMap(groupedPatterns)].join('|'), 'iy');
 const CALLING_CODE = /0{0,2}86[) -]{0,2}(?=1\d{0,10}(?!\d))/y;
-const CONTINUATION = /(\.0(?!\d)|(?!\.0(?!\d)))([a-z@%]|\.\d|,\d\d$|[ 美]?元)/iy;
+const TAX_NUMBER = /(\d{18})\d\d(?!\d)/y;
+const CONTINUATION = /@|(\.|,(?=[ -~]{2}$))0*[1-9]/y;
+const UNIT_OR_TAIL = /[a-z%]|( |美|\.00)?元(?![\u4000-\u9fff])/iy;
 const ATTACHMENT = /(?<=[a-z]|^-|[a-z\d][-_=]|[a-z]\/)/iy;
 const FRACTION = /(?<=(^|\d)\.)/y;
 const LISTED = /(?<=\d )(?!\d{11})/y;
@@ -36,39 +38,61 @@ function matchAt(pattern: RegExp, text: string, at: number) {
 const isEmail = ([, slashes, name, domain]: string[]) =>
   !slashes && name !== 'git' && /.\.(?!(png|jpe?g|gif|svg|webp)$)[A-Za-z]{2,}$/.test(domain);
 
-function cueBefore(text: string, start: number): number {
+const isIdNumber = (digits: string) => CHECKS[ID_NUMBER](digits) === 'strong';
+
+function writtenAt(text: string, at: number): string {
+  const head = matchAt(TAX_NUMBER, text, at)?.[1];
+  return head && isIdNumber(head) ? head : (matchAt(DIGITS, text, at)?.[0] ?? '');
+}
+
+/** Of a list, a code, a link or an amount. */
+const isPartOfMore = (text: string, start: number, end: number) =>
+  [LISTED, ATTACHMENT].some((one) => matchAt(one, text, start)) ||
+  (text[start - 1] === '/' && text.startsWith('http')) ||
+  matchAt(UNIT_OR_TAIL, text, end) !== null;
+
+function wordsBefore(text: string, start: number): string {
   let words = text.slice(Math.max(0, start - CUE_BYTES_MAX), start).replace(/^.*\d/s, '');
   while (bytesOf(words) > CUE_BYTES_MAX) words = words.slice(1);
-  return cueOf(words);
+  return words;
+}
+
+/** What surrounds a number. */
+interface Setting {
+  words: string;
+  isDialled: boolean;
+  isDoubtful: boolean;
+  isInText: boolean;
 }
 
 export class IdentifierTally {
-  private readonly hits = CHECKS.map(() => ({ passed: 0, strong: 0, named: 0, failed: 0 }));
+  private readonly hits = CHECKS.map(() => ({ passed: 0, strong: 0, sure: 0, inText: 0, failed: 0, doubtfulPassed: 0, doubtfulFailed: 0 }));
   private emails = 0;
   private quantities = 0;
 
   add(cell: string, type = 'string'): void {
-    const isFound = cell.length >= 6 && !type.startsWith('date') && this.addText(withNarrowForms(cell));
+    const isFound = cell.length >= 6 && !type.startsWith('date') && this.addText(withNarrowForms(cell), type);
     if (!isFound && (type === 'integer' || type === 'number') && cell !== '0') this.quantities++;
   }
 
-  /** In the order of KINDS. A hit counts only where a word names it, or most of its like pass too. */
+  /** In the order of KINDS. */
   counts(heading: string): number[] {
-    const cue = cueOf(heading);
-    const numbers = this.hits.map(({ passed, strong, named, failed }, kind) => {
-      const isSure = kind === ID_NUMBER && strong > failed;
-      const isUsual =
-        cue !== OTHER && passed > Math.max(failed, this.quantities) && (strong > 0 || passed >= WEAK_HITS_MIN);
-      return cue === kind || isSure || isUsual ? passed : named;
+    const numbers = this.hits.map(({ passed, strong, sure, inText, failed, doubtfulPassed, doubtfulFailed }, kind) => {
+      const all = passed + doubtfulPassed;
+      const isClear = all >= DOUBTFUL_HITS_MIN && all > CLEAR_ODDS * Math.max(failed + doubtfulFailed, this.quantities);
+      if (hasCue(heading, kind) || isClear) return all;
+      const isMost = passed > Math.max(failed, this.quantities) && (strong > 0 || passed >= WEAK_HITS_MIN);
+      if ((isMost && (inText > 0 || !hasCue(heading, OTHER))) || (kind === ID_NUMBER && strong > failed)) return passed;
+      return sure + (kind === MOBILE && strong > 0 && CLEAR_ODDS * inText > failed ? inText : 0);
     });
     return [...numbers, this.emails];
   }
 
-  private addText(text: string): boolean {
+  private addText(text: string, type: string): boolean {
     if (text.includes('@')) for (const parts of text.matchAll(EMAIL)) this.emails += Number(isEmail(parts));
     let isFound = false;
     for (let run = text.length >= 11 && matchAt(RUN, text, 0); run; ) {
-      const end = this.addNumber(text, run.index);
+      const end = this.addNumber(text, run.index, type);
       isFound ||= end > 0;
       run = matchAt(RUN, text, end || run.index + run[0].length);
     }
@@ -76,33 +100,39 @@ export class IdentifierTally {
   }
 
   /** The end of the identifier that starts there, or 0. */
-  private addNumber(text: string, start: number): number {
+  private addNumber(text: string, start: number, type: string): number {
     const last = text[start - 1];
     if (matchAt(FRACTION, text, start) || (last === ',' && start <= 5 && typeOf(text) === 'number')) return 0;
     const code = matchAt(CALLING_CODE, text, start)?.[0] ?? '';
-    const written = matchAt(DIGITS, text, start + code.length)?.[0] ?? '';
-    const end = start + code.length + written.length;
-    if (!written || matchAt(CONTINUATION, text, end)) return 0;
-    const cue = code && last === '+' ? MOBILE : cueBefore(text, start);
-    const needsCue =
-      [LISTED, ATTACHMENT].some((one) => matchAt(one, text, start)) || (last === '/' && text.startsWith('http'));
-    return this.addDigits(written.replace(/[-. ]/g, '').toLowerCase(), cue, needsCue) ? end : 0;
+    const written = writtenAt(text, start + code.length);
+    const [digits, end] = [written.replace(/[-. ]/g, '').toLowerCase(), start + code.length + written.length];
+    if (!written || (matchAt(CONTINUATION, text, end) && !isIdNumber(digits))) return 0;
+    const words = wordsBefore(text, start);
+    const isDoubtful = isPartOfMore(text, start, end) || endsWithOtherCue(words);
+    const isDialled = code !== '' && last === '+';
+    return this.addDigits(digits, { words, isDialled, isDoubtful, isInText: type === 'string' }) ? end : 0;
   }
 
-  private addDigits(digits: string, cue: number, needsCue: boolean): boolean {
+  private addDigits(digits: string, { words, isDialled, isDoubtful, isInText }: Setting): boolean {
     const [{ hits }, { length }] = [this, digits];
     for (const [kind, check] of CHECKS.entries()) {
       const likeness = check(digits);
-      const isSure = kind === ID_NUMBER && likeness === 'strong';
-      if (!likeness || !(cue === kind || isSure || (!needsCue && cue !== OTHER))) continue;
+      if (!likeness) continue;
+      const isSure = (kind === ID_NUMBER && likeness === 'strong') || (kind === MOBILE && isDialled) || hasCue(words, kind);
+      if (isDoubtful && !isSure) {
+        hits[kind].doubtfulPassed++;
+        return true;
+      }
       hits[kind].passed++;
       hits[kind].strong += Number(likeness === 'strong');
-      hits[kind].named += Number(cue === kind);
+      hits[kind].sure += Number(isSure);
+      hits[kind].inText += Number(!isSure && isInText);
       return true;
     }
-    hits[ID_NUMBER].failed += Number((length === 15 || length === 18) && digits[0] !== '9');
-    hits[MOBILE].failed += Number(cue !== OTHER && length === 11 && digits[0] !== '0');
-    hits[BANK_CARD].failed += Number(cue !== OTHER && length >= 15);
+    const failed = isDoubtful ? 'doubtfulFailed' : 'failed';
+    hits[ID_NUMBER][failed] += Number((length === 15 || length === 18) && digits[0] !== '9');
+    hits[MOBILE][failed] += Number(length === 11 && digits[0] !== '0');
+    hits[BANK_CARD][failed] += Number(length >= 15);
     return false;
   }
 }

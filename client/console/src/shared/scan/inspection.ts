@@ -9,4 +9,4 @@ export const NOTES_COLUMN = '#notes';
 
 export type Column = api.InspectedColumn;
 /** Unless it is `inspected`, it has only the columns in which identifiers were found before the reading ended. */
-export type Inspection = api.Inspection & { reason?: string };
+export type Inspection = api.Inspection & { reason?: string; unread_parts?: string[] };

@@ -17,6 +17,11 @@ import { Layout } from './layout';
 const [BYTES_MAX, HEAD_BYTES] = [128 << 20, 8 << 20];
 const [DEPTH_MAX, PACKED_PIECE_BYTES] = [3, 16 << 10];
 const LITTER = /(^|\/)(\.DS_Store|Thumbs\.db|)$|^__MACOSX\/(.*\/)?\._[^/]*$/;
+/** The parts of a workbook that give its cells or hold no values, and those that describe it, with its author and links. */
+const CELL_PARTS = /^xl\/((worksheets\/[^/]+|sharedStrings|styles|calcChain)\.xml$|theme\/|printerSettings\/)/i;
+const DESCRIBING_PARTS = /\.rels$|^(\[Content_Types]|docProps\/\w+|xl\/(workbook|metadata|tables\/\w+))\.xml$/i;
+/** As in client/inspect/rows/formats.cc. */
+const XLS_EXTRAS = ['\xb6\x01\x12\0', '_\0S\0X\0_\0D\0B\0', 'M\0B\0D\0'];
 
 const decoded = (bytes: Uint8Array) => new TextDecoder(guessEncoding(bytes)).decode(bytes).replace(/^\ufeff+/, '');
 
@@ -50,7 +55,7 @@ class FileTables {
     const before = this.counter.tables.length;
     if (begins('\x1f\x8b')) await this.readGzip(bytes, name, depth);
     else if (begins('PK\x03\x04')) await this.readZip(bytes, name, depth);
-    else if (['\xd0\xcf\x11\xe0', '\x09\x08'].some(begins)) this.addSheets(readBinaryWorkbook(bytes, true), name);
+    else if (['\xd0\xcf\x11\xe0', '\x09\x08'].some(begins)) this.readXls(bytes, name);
     else this.readText(decoded(bytes), name);
     if (this.counter.tables.length === before) throw new Error('the file holds no table');
   }
@@ -62,6 +67,21 @@ class FileTables {
     if (/^(\{\s*["}]|\[\s*([-{[\]"\d]|null))/.test(start))
       new JsonTables(new JsonTokens(text), this.counter, name).read();
     else new Layout(this.counter, name, true).read(csvLines(text));
+  }
+
+  private readXls(bytes: Uint8Array, name: string): void {
+    this.addSheets(readBinaryWorkbook(bytes, true), name);
+    const text = new TextDecoder('latin1').decode(bytes);
+    if (XLS_EXTRAS.some((mark) => text.includes(mark))) this.counter.noteUnread(innerName(name, '#comments-and-objects'));
+  }
+
+  private readXlsx(bytes: Uint8Array, parts: string[], outer: string): void {
+    this.addSheets(readWorkbook(bytes, true), outer);
+    for (const part of Object.values(unzipSync(bytes, { filter: ({ name }) => DESCRIBING_PARTS.test(name) })))
+      this.counter.addText(decoded(part));
+    for (const name of parts.map((part) => part.replace(/\\/g, '/')))
+      if (![LITTER, CELL_PARTS, DESCRIBING_PARTS].some((known) => known.test(name)))
+        this.counter.noteUnread(innerName(outer, entryName(name)));
   }
 
   private addSheets(sheets: { name: string; rows: Row[] }[], outer: string): void {
@@ -97,7 +117,7 @@ class FileTables {
     });
     if ([...sizes.keys()].some((name) => /^(\[Content_Types]|xl\/workbook)\.xml$/i.test(name))) {
       sizes.forEach((size) => this.spendBytes(size));
-      return this.addSheets(readWorkbook(bytes, true), outer);
+      return this.readXlsx(bytes, [...sizes.keys()], outer);
     }
     for (const [name, size] of sizes) {
       if (LITTER.test(name)) continue;
@@ -112,7 +132,7 @@ class FileTables {
       } catch (error) {
         // The command line has wider limits, so it would contradict a count without this file.
         if (error instanceof RangeError) throw error;
-        this.counter.skippedFiles++;
+        this.counter.noteUnread(innerName(outer, entryName(name)));
       }
     }
   }
