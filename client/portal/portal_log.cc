@@ -29,6 +29,19 @@ std::string loggable(const std::string& text) {
     return start;
 }
 
+// SECURITY: the ids in a node's routes would show the portal's operator whom a regulator investigates.
+std::string without_ids(std::string_view path) {
+    std::string route = "/v1";
+    for (path.remove_prefix(route.size()); !path.empty();) {
+        const std::string_view part = path.substr(0, path.find('/', 1));
+        const bool is_word =
+            part.find_first_not_of("/abcdefghijklmnopqrstuvwxyz-:") == std::string_view::npos;
+        route += is_word ? part : "/{id}";
+        path.remove_prefix(part.size());
+    }
+    return route;
+}
+
 std::string portal_metric_head(const char* name, const char* type, const char* help) {
     return fmt::format("# HELP sanquan_portal_{0} {2}\n# TYPE sanquan_portal_{0} {1}\n", name, type,
                        help);
@@ -68,7 +81,7 @@ void PortalLog::record(const ServerRequest& request, const PortalCaller& caller,
            {"visitor", caller.visitor},
            {"member", caller.member},
            {"method", loggable(request.method)},
-           {"path", loggable(path)},
+           {"path", loggable(part == "nodes" ? without_ids(path) : path)},
            {"status", tally.status},
            {"refusal", tally.refusal == Code::kOk ? "" : info(tally.refusal).text},
            {"received_bytes", tally.received_bytes},

@@ -405,6 +405,18 @@ Status read_log(Section section, LogConfig& log) {
     return section.finish();
 }
 
+Status read_access_log(Section section, NodeConfig& config) {
+    constexpr std::uint32_t kDaysMax = 36'500;
+    AccessLogConfig& access = config.access_log;
+    SANQUAN_TRY(section.path("dir", access.dir, /*required=*/false));
+    if (access.dir.empty()) {
+        access.dir = config.data_dir / "access";
+    }
+    SANQUAN_TRY(section.number("days", access.days, 0, kDaysMax));
+    SANQUAN_TRY(section.yes_or_no("targets", access.targets));
+    return section.finish();
+}
+
 Status read_all(Section& root, NodeConfig& config) {
     std::string role;
     SANQUAN_TRY(root.text("name", config.name, /*required=*/true));
@@ -443,6 +455,8 @@ Status read_all(Section& root, NodeConfig& config) {
     SANQUAN_TRY(read_limits(std::move(limits), config.limits));
     SANQUAN_TRY_ASSIGN(auto log, root.table("log", /*required=*/false));
     SANQUAN_TRY(read_log(std::move(log), config.log));
+    SANQUAN_TRY_ASSIGN(auto access_log, root.table("access_log", /*required=*/false));
+    SANQUAN_TRY(read_access_log(std::move(access_log), config));
     return root.finish();
 }
 

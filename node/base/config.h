@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "ledger/base/result.h"
+#include "node/base/access_log_config.h"
 
 namespace sanquan::node {
 
@@ -119,6 +120,7 @@ struct NodeConfig {
     HistoryConfig history;
     LimitConfig limits;
     LogConfig log;
+    AccessLogConfig access_log;
     // Not of the file but of one start: a signed order to restart the ledger, as `sanquan sign --out` writes it (restart.h).
     std::filesystem::path restart_order;
 };

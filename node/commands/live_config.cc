@@ -94,6 +94,7 @@ Result<bool> LiveConfig::adopt_file() {
     SANQUAN_TRY_ASSIGN(const NodeConfig written, load_config(file_));
     NodeConfig next = config_;
     next.log = written.log;
+    next.access_log = written.access_log;
     next.limits = written.limits;
     if (written.client.enabled) {
         next.client.tls_certificate = written.client.tls_certificate;
@@ -101,9 +102,9 @@ Result<bool> LiveConfig::adopt_file() {
         next.client.client_ca = written.client.client_ca;
     }
     Bytes certificates = certificates_of(next);
-    const bool must_reopen = certificates != certificates_ ||
-                             next.client.tls_key != config_.client.tls_key ||
-                             !same_limits(next.limits, config_.limits);
+    const bool must_reopen =
+        certificates != certificates_ || next.client.tls_key != config_.client.tls_key ||
+        next.access_log != config_.access_log || !same_limits(next.limits, config_.limits);
     if (must_reopen) {
         SANQUAN_TRY(check_key_files(next));
     }

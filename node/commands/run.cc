@@ -99,6 +99,7 @@ Result<std::unique_ptr<Gateway>> start_gateway(const NodeConfig& config, std::si
     gateway.console_dir =
         config.client.console_dir.empty() ? installed_console() : config.client.console_dir;
     gateway.index_dir = config.data_dir / "index";
+    gateway.access_log = config.access_log;
     gateway.limits.connections_max = connections;
     gateway.limits.portals = config.client.portals;
     auto started = Gateway::start(std::move(gateway), service);

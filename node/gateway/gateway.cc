@@ -16,6 +16,7 @@
 #include "ledger/crypto/x509_profile.h"
 #include "node/base/listen_advice.h"
 #include "node/base/wall_clock.h"
+#include "node/gateway/http/access_log.h"
 #include "node/gateway/http/event_stream.h"
 #include "node/gateway/http/session.h"
 #include "node/gateway/routes/routes.h"
@@ -91,6 +92,7 @@ void rethrow(const std::exception_ptr& thrown) {
 
 // After a failed accept, most likely for want of descriptors: others may give theirs back meanwhile.
 constexpr auto kAcceptPause = std::chrono::milliseconds(100);
+constexpr auto kAccessLogTick = std::chrono::seconds(10);
 
 }  // namespace
 
@@ -109,6 +111,7 @@ struct Gateway::Parts {
     GatewayConfig config;
     LedgerService& ledger;
     AdmissionGate gate;
+    AccessLog access_log{config.access_log};
     std::vector<Bytes> client_roots;  // before the context, whose handshakes read it
     asio::ssl::context tls{asio::ssl::context::tls_server};
     std::unique_ptr<Router> router;
@@ -143,6 +146,14 @@ struct Gateway::Parts {
         return {};
     }
 
+    asio::awaitable<void> tick_access_log() {
+        while (acceptor.is_open()) {
+            asio::steady_timer pause(context, kAccessLogTick);
+            co_await pause.async_wait(kWait);
+            access_log.tick(wall_clock());
+        }
+    }
+
     asio::awaitable<void> accept_clients() {
         while (acceptor.is_open()) {
             auto [error, socket] =
@@ -170,8 +181,9 @@ Result<std::unique_ptr<Gateway>> Gateway::start(GatewayConfig config, LedgerServ
     SANQUAN_TRY(parts->listen());
     parts->shared = std::make_shared<SessionShared>(
         SessionShared{*parts->router, ledger, parts->gate, parts->config.limits, parts->tls,
-                      std::make_shared<EventTexts>(&block_event)});
+                      std::make_shared<EventTexts>(&block_event), parts->access_log});
     asio::co_spawn(parts->context, parts->accept_clients(), rethrow);
+    asio::co_spawn(parts->context, parts->tick_access_log(), rethrow);
     for (unsigned i = 0; i < std::max(parts->config.threads, 1U); ++i) {
         parts->threads.emplace_back([context = &parts->context] {
             pthread_setname_np(pthread_self(), "gateway");

@@ -4,6 +4,7 @@
 
 #include <functional>
 #include <map>
+#include <memory>
 #include <optional>
 #include <stop_token>
 #include <string>
@@ -17,6 +18,12 @@
 namespace sanquan::node {
 
 enum class Language : std::uint8_t { kEnglish, kChinese };
+
+// What identify() has learnt of a request's sender, for the access log. Only the session's strand touches it.
+struct Credentials {
+    std::string key;           // the id that the request names
+    std::string organisation;  // empty until the key is proven
+};
 
 // A request whose head, target and size have been checked.
 struct Call {
@@ -35,6 +42,7 @@ struct Call {
     std::optional<PublicKey> certificate_key;  // of a TLS client certificate that is valid now
     TimeMs received{};
     std::stop_token stopping = {};  // tells a list that the gateway ends
+    std::shared_ptr<Credentials> credentials = std::make_shared<Credentials>();
 
     [[nodiscard]] const std::string& value(const std::string& name) const;
     [[nodiscard]] std::optional<std::string> parameter(const std::string& name) const;
@@ -52,6 +60,7 @@ struct Answer {
     // Makes the answer that stands for this one, on the session's thread: whoever replies from a thread of the node
     // leaves the spelling to the gateway.
     std::function<Answer()> later = nullptr;
+    Code refusal = Code::kOk;
 };
 
 using Reply = std::function<void(Answer)>;

@@ -10,6 +10,7 @@
 
 #include "ledger/base/bytes.h"
 #include "ledger/crypto/tls_key.h"
+#include "node/base/access_log_config.h"
 
 namespace sanquan::node {
 
@@ -44,6 +45,7 @@ struct GatewayConfig {
         index_dir;  // of the history index, rebuilt when missing; empty: in memory
     unsigned threads = 2;
     GatewayLimits limits;
+    AccessLogConfig access_log;
 };
 
 }  // namespace sanquan::node

@@ -77,6 +77,7 @@ Answer problem(const Error& error, Language language, json::object more,
     const CodeInfo& code = info(error.code);
     Answer answer;
     answer.status = status.value_or(http_status(error.code));
+    answer.refusal = error.code;
     answer.content_type = "application/problem+json";
     json::object body = std::move(more);
     body["type"] = "urn:sanquan:code:" + std::string(code.text);

@@ -17,6 +17,7 @@
 #include "ledger/base/limits.h"
 #include "node/base/outcome_unknown.h"
 #include "node/base/wall_clock.h"
+#include "node/gateway/http/access_log.h"
 #include "node/gateway/http/client_certificate.h"
 #include "node/gateway/http/event_stream.h"
 #include "node/gateway/http/growing_body.h"
@@ -326,6 +327,7 @@ class Session {
         language_ = preferred_language(head.header("accept-language"));
         head_only_ = head.method == "HEAD";
         payer_ = payer_of(head);
+        access_.target = head.target;
         const bool keep_alive = head.keep_alive;
         const std::size_t announced =
             head.chunked ? limits::kHttpBodyBytesMax
@@ -359,6 +361,8 @@ class Session {
             refusal.charge = refusal.charge || announced > 0;
             co_return co_await send(std::move(refusal), keep_alive);
         }
+        access_.route = call->method + ' ' + (*route)->pattern;
+        credentials_ = call->credentials;
         // A hand-written reader may take an id without data for an event, so only those that name the format get one.
         const bool needs_cursor = call->last_event_id.empty() && call->query.empty() &&
                                   call->accept.find(kEventStream) != std::string::npos;
@@ -379,6 +383,7 @@ class Session {
                 co_return false;
             }
             underway.end();
+            log_access(answer);
             EventStream events(
                 stream_, shared_, remote_, *answer.events_after,
                 certificate_ ? std::optional(certificate_->not_after) : std::nullopt);
@@ -406,6 +411,19 @@ class Session {
         co_return meeting->answer->later ? meeting->answer->later() : std::move(*meeting->answer);
     }
 
+    // Comes before the answer is sent, so that a client cannot avoid it by hanging up.
+    void log_access(const Answer& answer) {
+        AccessEntry entry = std::exchange(access_, {});
+        if (const auto credentials = std::exchange(credentials_, nullptr)) {
+            entry.key = credentials->key;
+            entry.organisation = credentials->organisation;
+        }
+        entry.address = payer_;
+        entry.status = answer.status;
+        entry.code = answer.refusal;
+        shared_->access_log.add(entry, wall_clock());
+    }
+
     // `submits`: the answer may be about a transaction in the pool or on the ledger, so no refusal may take its place.
     awaitable<bool> send(Answer answer, bool keep_alive, bool submits = false) {
         if (answer.charge && answer.status < 400) {
@@ -422,6 +440,7 @@ class Session {
             answer = problem(submits ? outcome_unknown(full) : full, language_);
             keep_alive = false;
         }
+        log_access(answer);
         http::response<http::string_body> message;
         message.version(11);
         message.result(answer.status);
@@ -481,6 +500,8 @@ class Session {
     std::shared_ptr<SessionShared> shared_;
     std::string remote_;
     std::string payer_ = remote_;  // whose budget the present request uses
+    AccessEntry access_;           // of the present request
+    std::shared_ptr<Credentials> credentials_;
     AdmissionGate::Seat seat_;
     std::shared_ptr<Leash> leash_;
     beast::ssl_stream<beast::tcp_stream> stream_;

@@ -20,6 +20,7 @@
 
 namespace sanquan::node {
 
+class AccessLog;
 class EventTexts;
 
 // Requests that are being answered, which a stop lets end. Thread-safe.
@@ -68,6 +69,7 @@ struct SessionShared {
     GatewayLimits limits;
     boost::asio::ssl::context& tls;
     std::shared_ptr<EventTexts> events;
+    AccessLog& access_log;
 
     // Replies may come from the node's threads after the gateway has stopped: they go nowhere then.
     struct Alive {

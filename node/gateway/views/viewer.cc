@@ -105,6 +105,7 @@ bool knows_delivery_keys(std::string_view path) {
 MaybeViewer viewer_of(const Call& call, const StateSnapshot& state, const KeyId& id,
                       const contracts::KeyWithPowers& key) {
     const std::string& organisation = key.record->organisation();
+    *call.credentials = {id.hex(), organisation};
     Viewer viewer;
     viewer.organisation = organisation;
     if (!key.has(contracts::power::kRead)) {
@@ -138,6 +139,7 @@ Result<MaybeViewer> identify(const Call& call, const Chain& chain, const StateSn
         return known ? viewer_of(call, state, call.certificate_key->id(), *known) : MaybeViewer();
     }
     SANQUAN_TRY_ASSIGN(const auto challenge, parse_challenge(call.authorization));
+    call.credentials->key = challenge.key.hex();
     SANQUAN_TRY(check_time(challenge.timestamp, call.received));
     SANQUAN_TRY_ASSIGN(const auto known, active_key(state, challenge.key));
     const wire::KeyRecord& record = *known.record;
