@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "client/lib/signing_check.h"
 #include "client/lib/use_references.h"
 #include "ledger/base/limits.h"
 #include "ledger/codec/canonical.h"
@@ -135,6 +136,7 @@ Result<SignedTransaction> assemble_transaction(const UnsignedTransaction& transa
 
 Result<SignedTransaction> sign_transaction(const UnsignedTransaction& transaction,
                                            const std::vector<const SigningKey*>& keys) {
+    SANQUAN_TRY(SigningCheck::run(transaction.body));
     std::vector<wire::Signature> signatures;
     signatures.reserve(keys.size());
     for (const SigningKey* key : keys) {

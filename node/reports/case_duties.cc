@@ -3,6 +3,7 @@
 
 #include "contracts/core/checks.h"
 #include "contracts/policy/statements.h"
+#include "ledger/model/case_reason.h"
 #include "ledger/model/policy_keys.h"
 #include "ledger/model/state_keys.h"
 #include "node/reports/agenda.h"
@@ -43,12 +44,13 @@ void add_referral(Agenda& agenda, const std::string& id, const wire::StatementRe
     }
     // SECURITY: the key is free text, which must not become part of a command.
     const bool names_case = alerts::parse_alert_id(referral.key()).has_value();
+    const std::string_view reason = contracts::statement_value(referral.terms(), "reason");
     for (const std::string& receiver : referral.terms().addressees()) {
         agenda.add(Duty::kReferral, receiver,
                    {.key = keys::statement(id),
                     .subject = names_case ? referral.key() : id,
                     .detail = id,
-                    .about = contracts::statement_value(referral.terms(), "reason"),
+                    .about = is_salted_reason(reason) ? "" : reason,
                     .command = names_case ? "" : "sanquan statements show " + id});
     }
 }

@@ -45,7 +45,8 @@ def check_referral(play, case, suspect):
     expect_refusal(play, "FORBIDDEN", "case", "show", name, "--as", suspect)
     expect_refusal(play, "FORBIDDEN", "case", "save", name, "--as", CYBER)
     expect_refusal(play, "case-opening", "case", "open", name, "--reason", "mine", "--as", CYBER)
-    ask(play, CYBER, "case", "close", name, "--reason", "fined")
+    closed = ask(play, CYBER, "case", "close", name, "--reason", "fined")
+    ask(play, AUDITOR, "case", "show", name, "--reasons", closed["reasons_file"])
     expect("a closed case leaves the desk", desk() == [])
 
 

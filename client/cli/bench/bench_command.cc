@@ -14,6 +14,7 @@
 #include "client/cli/bench/commands.h"
 #include "client/cli/queries/node_status.h"
 #include "client/cli/shell/command.h"
+#include "client/lib/signing_check.h"
 #include "ledger/model/suite.h"
 
 namespace sanquan::cli {
@@ -468,6 +469,7 @@ void add_bench_command(Subcommand& app, Context& context) {
          from_to(1, 1'024)},
     });
     on_call(command, context, [&context, flags] {
+        const client::SigningCheck unchecked(nullptr);  // its texts are its own
         flags->sizes.signed_groups =
             flags->has("both-signed") ? std::min<std::size_t>(flags->batches / 2 + 1, 128) : 0;
         flags->sizes.licences =

@@ -6,8 +6,10 @@
 #include <set>
 #include <utility>
 
+#include "client/cli/desk/case_reasons.h"
 #include "client/cli/desk/table_query.h"
 #include "client/cli/proofs/case_file.h"
+#include "client/cli/shell/confirm.h"
 #include "client/support/aliases.h"
 #include "client/support/answer.h"
 #include "client/support/directory.h"
@@ -35,17 +37,23 @@ struct CaseFlags {
     std::string receiver;
     std::string sector;
     std::string out;
+    std::vector<std::string> reason_files;
     std::vector<std::string> rows;
     std::map<std::string, std::string> filter;
     bool only_mine = false;
+    bool has_agreed = false;
 };
 
 // One run of one of the commands.
 class CaseDesk {
   public:
     CaseDesk(Context& context, const CaseFlags& flags, client::LedgerClient& reader,
-             trade::Ledger& ledger)
-        : context_(context), flags_(flags), reader_(reader), ledger_(ledger) {}
+             trade::Ledger& ledger, CaseReasons reasons)
+        : context_(context),
+          flags_(flags),
+          reader_(reader),
+          ledger_(ledger),
+          reasons_(std::move(reasons)) {}
 
     Status open() {
         SANQUAN_TRY_ASSIGN(const auto rows, select_rows());
@@ -60,7 +68,17 @@ class CaseDesk {
                     : context_.say("a case cites at most 500 rows; narrow it with --kind or --from",
                                    "一个案件最多引用 500 条流水；请用 --kind 或 --from 缩小范围"));
         }
-        auto terms = statement("case-opening", {{"reason", flags_.reason}});
+        SANQUAN_TRY_ASSIGN(const auto reason, reasons_.keep(flags_.reason));
+        context_.warn(
+            context_.say("The reason stays with you, but the cited rows go onto the ledger. "
+                         "Whoever runs a node, "
+                         "such as an exchange or a bank, can infer from them whom you investigate.",
+                         "理由由本方保管，但所引流水号会写入账本。交易所、银行等节点运维方可据此推"
+                         "断调查对象。"));
+        if (!flags_.has_agreed && can_ask(context_) && !agrees_or_is_absent(context_)) {
+            return fail(Code::kNotConfirmed, context_.say("no case was opened", "未立案"));
+        }
+        auto terms = statement("case-opening", {{"reason", reason}});
         for (std::size_t count = 0; const std::string& row : rows) {
             if (count++ % kRowsPerValue == 0) {
                 terms.add_values()->set_name("rows");
@@ -123,9 +141,9 @@ class CaseDesk {
         if (!flags_.sector.empty()) {
             SANQUAN_TRY_ASSIGN(sector, context_.directory().sector_code(flags_.sector));
         }
-        auto terms =
-            statement(refers ? "alert-referral" : "alert-closure",
-                      {{"alert", flags_.id}, {"reason", flags_.reason}, {"sector", sector}});
+        SANQUAN_TRY_ASSIGN(const auto reason, reasons_.keep(flags_.reason));
+        auto terms = statement(refers ? "alert-referral" : "alert-closure",
+                               {{"alert", flags_.id}, {"reason", reason}, {"sector", sector}});
         if (refers) {
             SANQUAN_TRY_ASSIGN(*terms.add_addressees(),
                                organisation_named(context_, flags_.receiver));
@@ -222,6 +240,39 @@ class CaseDesk {
         return answer;
     }
 
+    Result<api::Tables> load_with_reasons(const std::string& id) {
+        SANQUAN_TRY_ASSIGN(const auto answer, load_case(id));
+        for (const std::string& file : flags_.reason_files) {
+            SANQUAN_TRY(reasons_.take(file, answer));
+        }
+        SANQUAN_TRY_ASSIGN(auto revealed, reasons_.reveal(answer));
+        if (CaseReasons::lacks_any(revealed)) {
+            context_.warn(
+                context_.say("You lack a reason of this case. Ask the office that signed it for "
+                             "its file, then run:\n"
+                             "  sanquan case show {0} --reasons FILE --as {1}",
+                             "本方缺少本案的部分理由。请向签署单位索取理由文件，然后运行：\n"
+                             "  sanquan case show {0} --reasons FILE --as {1}",
+                             shell_word(id), shell_word(flags_.as)));
+        }
+        return revealed;
+    }
+
+    // Returns the file. Once the step is signed, a wrong --out must not look like its failure.
+    Result<std::string> write_reasons(const std::string& id, const api::Tables& answer) {
+        if (!flags_.out.empty()) {
+            const Status written = CaseReasons::write(flags_.out, answer);
+            if (written || !has_signed_) {
+                SANQUAN_TRY(written);
+                return flags_.out;
+            }
+            context_.warn(written.error().context);
+        }
+        const auto file = reasons_.folder() / ("case-" + id + ".reasons.json");
+        SANQUAN_TRY(CaseReasons::write(file, answer));
+        return file.string();
+    }
+
     Status each_row(const std::string& target, const char* name,
                     const std::function<bool(const boost::json::object&)>& visit) {
         for (std::string cursor;;) {
@@ -304,7 +355,7 @@ class CaseDesk {
 
     Result<CaseContent> gather() {
         CaseContent content;
-        SANQUAN_TRY_ASSIGN(content.answer, load_case(flags_.id));
+        SANQUAN_TRY_ASSIGN(content.answer, load_with_reasons(flags_.id));
         SANQUAN_TRY_ASSIGN(content.signer,
                            prove("state?key=" + keys::organisation(ledger_.member().id)));
         Progress progress(context_, context_.say("proofs fetched", "已获取证明"));
@@ -337,7 +388,7 @@ class CaseDesk {
     }
 
     Status print(const std::string& id) {
-        SANQUAN_TRY_ASSIGN(const auto answer, load_case(id));
+        SANQUAN_TRY_ASSIGN(const auto answer, load_with_reasons(id));
         std::string text;
         for (const std::string& line : case_account(context_, answer)) {
             text.append(line) += '\n';
@@ -350,6 +401,15 @@ class CaseDesk {
                                       case_rows(answer, "journal").empty() ? "trades" : "journal"});
         boost::json::object body = answer.json();
         body["id"] = id;
+        if (has_signed_ || !flags_.out.empty()) {
+            SANQUAN_TRY_ASSIGN(const auto file, write_reasons(id, answer));
+            body["reasons_file"] = file;
+            text += context_.say(
+                "\nThe reasons are in this file. Give it to the offices that handle the case, but "
+                "never through a portal:\n  {0}\n",
+                "\n理由保存在以下文件中。请直接交给办案单位，切勿经由门户传递：\n  {0}\n",
+                visible(file));
+        }
         show(context_, body, text);
         return {};
     }
@@ -358,8 +418,20 @@ class CaseDesk {
     const CaseFlags& flags_;
     client::LedgerClient& reader_;
     trade::Ledger& ledger_;
+    CaseReasons reasons_;
     bool has_signed_ = false;
 };
+
+Status run_case(Context& context, const CaseFlags& flags, Status (CaseDesk::*run)()) {
+    SANQUAN_TRY_ASSIGN(const auto* profile, context.profile());
+    SANQUAN_TRY_ASSIGN(auto reader, open_ledger(context, flags.as));
+    SANQUAN_TRY_ASSIGN(const auto ledger, trade::connect_ledger(context, flags.as, kCasePatience));
+    // Backups save the folder of evidence.
+    const auto folder = profile->keys_dir / ".." / "evidence" / "cases" / ledger->member().id;
+    return (CaseDesk(context, flags, reader, *ledger,
+                     {context, profile->chain, folder.lexically_normal()}).*
+            run)();
+}
 
 void refuse_empty_value(Option& option) {
     // An unset shell variable must neither widen a selection nor turn a referral into a closure.
@@ -391,18 +463,17 @@ void add_case_commands(Subcommand& app, Context& context) {
         auto* command = group->add_command(name, english, chinese, example);
         command->add_options(options);
         command->add_options({{"--as", &flags->as, "Your organisation", "本方机构", mandatory()}});
-        on_call(command, context, [&context, flags, run]() -> Status {
-            SANQUAN_TRY_ASSIGN(auto reader, open_ledger(context, flags->as));
-            SANQUAN_TRY_ASSIGN(const auto ledger,
-                               trade::connect_ledger(context, flags->as, kCasePatience));
-            return (CaseDesk(context, *flags, reader, *ledger).*run)();
-        });
+        on_call(command, context,
+                [&context, flags, run] { return run_case(context, *flags, run); });
         return command;
     };
     const OptionRow id{"case", &flags->id, "Id of the case or alert", "案件或预警编号",
                        mandatory()};
-    const OptionRow reason{"--reason", &flags->reason, "Why; the parties do not see it",
-                           "理由（当事方不可见）", mandatory()};
+    const OptionRow reason{"--reason", &flags->reason, "Why; only a digest reaches the ledger",
+                           "理由（账本只记录其摘要）", mandatory()};
+    const OptionRow out{"-o,--out", &flags->out, "Write the reasons here", "将理由写入该文件"};
+    const OptionRow files{"--reasons", &flags->reason_files, "A file of reasons that you received",
+                          "收到的理由文件", one_value_each()};
     const OptionRow sector{"--sector", &flags->sector,
                            "The sector authority's sector (default: the case's)",
                            "行业主管部门所辖行业（默认取案件的行业）"};
@@ -412,6 +483,8 @@ void add_case_commands(Subcommand& app, Context& context) {
                        {{"row", &flags->rows, "Rows to cite, or cases whose rows to cite",
                          "要引用的流水号，或要引用其流水的案件"},
                         reason,
+                        out,
+                        {"--yes", &flags->has_agreed, "Do not ask", "不再询问"},
                         {"--kind", &flags->filter["kind"], "Only these kinds, such as trade,refund",
                          "仅限这些类型，如 trade,refund", refuse_empty_value}});
     add_case_filter(*opener, *flags);
@@ -423,7 +496,8 @@ void add_case_commands(Subcommand& app, Context& context) {
              {"--mine", &flags->only_mine, "Only those handed to you", "仅限移交本方的案件"}});
     add_case_filter(*lister, *flags);
     add("show", "Show a case and the rows that it cites", "查看案件及所引流水",
-        "sanquan case show 812.0.0.0-0 --as regulator", &CaseDesk::read, {id});
+        "sanquan case show 812.0.0.0-0 --reasons reasons.json --as regulator", &CaseDesk::read,
+        {id, files, out});
     add("refer", "Hand a case to an authority, which can then read its rows",
         "将案件移交主管部门，该部门即可查阅所引流水",
         "sanquan case refer 812.0.0.0-0 --to secrecy-authority --reason leak --as regulator",
@@ -431,14 +505,16 @@ void add_case_commands(Subcommand& app, Context& context) {
         {id,
          {"--to", &flags->receiver, "The authority", "接收部门", mandatory(), refuse_empty_value},
          reason,
-         sector});
+         sector,
+         out});
     add("close", "Close a case", "结案",
         "sanquan case close 812.0.0.0-0 --reason 'no offence' --as regulator", &CaseDesk::decide,
-        {id, reason, sector});
+        {id, reason, sector, out});
     add("save", "Sign a case and save it as one file, with its proofs",
         "签署案卷，连同证明保存为一个文件",
         "sanquan case save 812.0.0.0-0 -o case.html --as regulator", &CaseDesk::save,
         {id,
+         files,
          {"-o,--out", &flags->out, "The file (default: case-ID.html)",
           "文件（默认为 case-编号.html）"}});
 }

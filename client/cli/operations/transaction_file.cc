@@ -8,6 +8,7 @@
 #include "client/cli/operations/operation_table.h"
 #include "client/cli/shell/record_text.h"
 #include "client/lib/ledger_client.h"
+#include "client/lib/signing_check.h"
 #include "client/support/answer.h"
 #include "client/support/directory.h"
 #include "client/support/read_file.h"
@@ -221,6 +222,7 @@ std::string signatures_text(const Context& context, const std::vector<SignerStat
 Result<client::SignedTransaction> add_signatures(const client::UnsignedTransaction& transaction,
                                                  std::vector<wire::Signature> present,
                                                  const SigningKeys& keys) {
+    SANQUAN_TRY(client::SigningCheck::run(transaction.body));
     for (const auto* key : keys) {
         const Bytes id = key->id().bytes();
         // What stands there under this key may be somebody else's invention.

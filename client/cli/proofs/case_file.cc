@@ -18,6 +18,7 @@
 #include "ledger/codec/state_policy.pb.h"
 #include "ledger/codec/strict_json.h"
 #include "ledger/crypto/digest.h"
+#include "ledger/model/case_reason.h"
 #include "ledger/model/policy_keys.h"
 #include "ledger/model/state_keys.h"
 
@@ -203,7 +204,11 @@ std::vector<std::string> case_account(const Context& context, const api::Tables&
         for (const auto& step : case_rows(answer, is_opening ? "opening" : "steps")) {
             const std::string time = time_text({member_number(step, "time")}, context.zone);
             const std::string signer = name_of(member_text(step, "signer"));
-            const std::string reason = member_text(step, "reason");
+            const std::string value = member_text(step, "reason");
+            const std::string reason =
+                is_salted_reason(value)
+                    ? context.say("(the reason is kept by that office)", "（理由由该单位保管）")
+                    : value;
             const auto receivers = member_texts(step, "addressees");
             if (is_opening) {
                 lines.push_back(context.say("{0}  {1} opened it: {2}", "{0}  {1}立案：{2}", time,

@@ -10,6 +10,7 @@
 #include <iterator>
 #include <tuple>
 
+#include "client/cli/shell/text_warning.h"
 #include "client/support/error_text.h"
 #include "client/support/visible.h"
 #include "client/support/wait_notice.h"
@@ -180,8 +181,10 @@ std::string example_footer(const Context& context, const std::string& lines) {
 }
 
 void on_call(Subcommand* app, Context& context, std::function<Status()> body) {
-    app->callback([&context, body = std::move(body)] {
+    app->callback([app, &context, body = std::move(body)] {
         const WaitNotices notices(context.chinese, context.json ? nullptr : &write_notice);
+        const bool has_agreed = app->has_option("--yes") && app->get_option("--yes")->count() > 0;
+        const auto warning = std::make_unique<TextWarning>(context, !has_agreed);
         const Status status = body();
         if (!status) {
             report(context, status.error());

@@ -1,5 +1,6 @@
 #include "client/cli/shell/confirm.h"
 
+#include <poll.h>
 #include <unistd.h>
 
 #include <algorithm>
@@ -8,6 +9,22 @@
 #include <sstream>
 
 namespace sanquan::cli {
+namespace {
+
+constexpr int kAnswerWaitMs = 60'000;
+
+std::string read_answer_word() {
+    std::string line;
+    std::getline(std::cin, line);
+    std::string answer;
+    std::istringstream(line) >> answer;
+    std::ranges::transform(answer, answer.begin(), [](unsigned char letter) {
+        return static_cast<char>(std::tolower(letter));
+    });
+    return answer;
+}
+
+}  // namespace
 
 bool can_ask(const Context& context) {
     return !context.json && ::isatty(STDIN_FILENO) == 1 && ::isatty(STDERR_FILENO) == 1;
@@ -17,14 +34,20 @@ bool ask_yes(const std::string& question) { return is_yes_word(ask_word(question
 
 std::string ask_word(const std::string& question, const char* choices) {
     std::cerr << question << " [" << choices << "] ";
-    std::string line;
-    std::getline(std::cin, line);
-    std::string answer;
-    std::istringstream(line) >> answer;
-    std::ranges::transform(answer, answer.begin(), [](unsigned char letter) {
-        return static_cast<char>(std::tolower(letter));
-    });
-    return answer;
+    return read_answer_word();
+}
+
+bool agrees_or_is_absent(const Context& context) {
+    std::cerr << context.say(
+        "Sign it all the same? Without an answer, it is signed in a minute. [y/N] ",
+        "仍要签署吗？一分钟内未回答则照常签署。[y/N] ");
+    pollfd input{STDIN_FILENO, POLLIN, 0};
+    const int ready = ::poll(&input, 1, kAnswerWaitMs);
+    if (ready <= 0) {
+        std::cerr << '\n';
+        return ready == 0;
+    }
+    return is_yes_word(read_answer_word());
 }
 
 bool is_yes_word(const std::string& answer) {

@@ -17,6 +17,10 @@ bool ask_yes(const std::string& question);
 std::string ask_word(const std::string& question, const char* choices);
 bool is_yes_word(const std::string& answer);
 
+// Asks whether to sign in spite of a warning. A minute of silence agrees, because a script that was started from a
+// terminal gives no answer.
+bool agrees_or_is_absent(const Context& context);
+
 // kNotConfirmed, for a title whose match nobody has agreed to.
 Status refuse_open_match(const Context& context);
 

@@ -80,6 +80,7 @@ function source(): string {
     ...Object.entries(maps).map(([name, entries]) => `export const ${name} = new Map(${JSON.stringify(entries)});`),
     `export const accessQuestions = ${JSON.stringify(wordRows('access_questions').flat())};`,
     `export const officeWords = ${JSON.stringify(wordRows('office_words').flat())};`,
+    `export const freeTextFields = ${JSON.stringify(wordRows('free_text').flat())};`,
     `export const placeholders = ${JSON.stringify(wordRows('placeholders').flat())};`,
   ].join('\n');
 }

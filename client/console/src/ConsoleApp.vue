@@ -17,7 +17,7 @@ import { ElConfigProvider } from './frame/widgets';
 
 // The first page need not wait for the cryptography.
 const SignIn = defineAsyncComponent(() => import('./frame/signing/SignIn.vue'));
-const SignDialogue = defineAsyncComponent(() => import('./frame/signing/SignDialogue.vue'));
+const SignDialogue = defineAsyncComponent(() => import('./shared/scan/CheckedSigning.vue'));
 const WaitingBell = defineAsyncComponent(() => import('./shared/notices/WaitingBell.vue'));
 const pages = Object.entries(import.meta.glob<Component>('./pages/*/*Page.vue', { import: 'default' }));
 const page = useLoad(async () => {

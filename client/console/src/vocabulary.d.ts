@@ -14,6 +14,7 @@ declare module 'virtual:vocabulary' {
   export const simplified: Map<string, string>;
   export const officeWords: string[];
   export const placeholders: string[];
+  export const freeTextFields: string[];
   export const accessQuestions: string[];
   /** Each value with its spellings. */
   export const accessLevels: Map<string, string[]>;

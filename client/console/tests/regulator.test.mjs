@@ -58,17 +58,34 @@ test('an auditor closes one alert and hands over another, and the authority free
   await regulator.main.getByRole('link', { name: 'Sold back', exact: true }).waitFor({ state: 'detached' });
   await stage.shot(regulator.page, 'alerts');
   await regulator.follow('Price jump');
+  const sent = [];
+  regulator.page.on('request', (request) => sent.push(request.url(), request.postData()));
+  const saving = regulator.page.waitForEvent('download');
   await regulator.act('Hand over', { Authority: { option: AUTHORITY }, Reason: 'Suspected wash trading.' });
   await regulator.sees('Investigate and decide');
+  const reasons = await readFile(await (await saving).path(), 'utf8');
+  for (const form of ['utf8', 'hex']) assert(!sent.join().includes(Buffer.from('Suspected').toString(form)));
 
   const authority = await openDesk(stage, AUTHORITY);
-  await authority.main.locator('[data-test=task]', { hasText: 'Suspected wash trading.' }).getByRole('link').click();
+  await authority.main.locator('[data-test=task]', { hasText: 'handed to you' }).getByRole('link').click();
+  const offer = (content) =>
+    authority.page
+      .getByLabel('File of reasons')
+      .setInputFiles({ name: 'reasons.json', buffer: Buffer.from(content), mimeType: 'application/json' });
+  await offer(reasons.replace('Suspected', 'Proven'));
+  await authority.sees('holds no reason that was signed');
+  await stage.shot(authority.page, 'case-without-reason');
+  await offer(reasons);
+  await authority.sees('Suspected wash trading.');
   await authority.main.getByRole('list', { name: 'Its trades' }).getByText('¥100.00').waitFor();
   await stage.shot(authority.page, 'alert');
   await authority.click('Freeze');
-  await authority.page.getByLabel('Reason').fill('Suspected wash trading');
+  await authority.page.getByLabel('Reason').fill('Reported by 13912345678');
   await authority.page.getByLabel('Case number').fill('2026/17');
-  await authority.act('Continue');
+  await authority.click('Continue');
+  await authority.page.getByText('this text can never be erased').waitFor();
+  await stage.shot(authority.page, 'private-text');
+  await stage.sign(authority.page);
   await region(authority, 'Assets concerned').getByText('Frozen', { exact: true }).waitFor();
   await authority.page.close();
 });
@@ -95,6 +112,7 @@ test('a case begins without an alert, and its file verifies until somebody chang
       execFileSync(join(process.env.SANQUAN_BIN, 'sanquan'), ['--profile', stage.profile, '--json', ...words]),
     );
   await visit(regulator, '#/alert');
+  const reasons = page.waitForEvent('download');
   await regulator.act('Open a case', { Reason: 'A tip from a bank.', 'Asset code': asset });
   await regulator.follow('Opened by a supervisor');
   await regulator.sees('A tip from a bank.');
@@ -104,7 +122,8 @@ test('a case begins without an alert, and its file verifies until somebody chang
   const file = await readFile(path, 'utf8');
   const verified = cli('verify', path).case;
   assert.equal(verified.proven_trades, 2);
-  cli('case', 'save', verified.id, '-o', path, '--as', 'X-REGULATOR');
+  cli('case', 'save', verified.id, '-o', path, '--reasons', await (await reasons).path(), '--as', 'X-REGULATOR');
+  for (const one of [file, await readFile(path, 'utf8')]) assert.match(one, /opened it: A tip from a bank/);
 
   await visit(regulator, '#/verify');
   const row = /<tr><td>.*?<\/tr>/;

@@ -1,6 +1,7 @@
 <!-- A statement's values, read with its form. A value that the form does not explain appears as it was signed. -->
 <script setup lang="ts">
 import { computed } from 'vue';
+import { isSalted } from '../case-reason';
 import { fieldTitle, isShare } from '../fields';
 import { count, money, percent } from '../format';
 import { t, visible } from '../language';
@@ -29,6 +30,7 @@ function valueText({ name, type, list = '', value }: (typeof rows.value)[number]
   if (type === 'FIELD_NUMBER' && /^\d{5,}$/.test(value)) return count(value); // A year takes no comma.
   if (type === 'FIELD_FLAG' && /^(yes|no)$/.test(value)) return value === 'yes' ? t('是', 'Yes') : t('否', 'No');
   if (type === 'FIELD_DIGEST') return t('已记录', 'Recorded');
+  if (isSalted(value)) return t('账本只记录其摘要', 'The ledger holds only its digest');
   if (type !== 'FIELD_CODE') return visible(value);
   if (list === 'region') return visible(regionName(value));
   return visible(list === 'sector' ? sectorName(value) : rowTitle(list, value));
@@ -47,7 +49,7 @@ function valueText({ name, type, list = '', value }: (typeof rows.value)[number]
         >
         <bdi v-else :translate="row.type === 'FIELD_TEXT' ? 'no' : undefined">{{ valueText(row) }}</bdi>
         <!-- A title is the node's word, so an expert finds the signed value beside it. -->
-        <small v-if="row.type === 'FIELD_CODE' || row.type === 'FIELD_DIGEST'" class="expert">
+        <small v-if="row.type === 'FIELD_CODE' || row.type === 'FIELD_DIGEST' || isSalted(row.value)" class="expert">
           ({{ visible(row.value) }})</small
         >
       </dd>

@@ -87,6 +87,7 @@ attempt(() => signing.build());
         <p class="sentence" data-test="sentence">
           <MarkedText :words="sequel ? meaning.sentence + t('', ' ') + sequel.meaning.sentence : meaning.sentence" />
         </p>
+        <slot v-if="!refusal" :operations="[transaction.content.operations, sequel?.operations]" />
         <template v-if="refused">
           <h3>{{ verdict }}</h3>
           <ResultList v-slot="{ index }" :receipt="refused" :kind="refusal ? 'bad' : 'warn'" refusals>

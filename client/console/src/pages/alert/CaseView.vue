@@ -5,19 +5,23 @@ import {
   AssetName,
   count,
   dateTime,
+  FileDrop,
   get,
   hasRules5,
   link,
   LoadState,
   me,
   money,
+  NoticeBar,
   partyName,
   PartyName,
   sectorName,
   StoryLine,
   t,
+  useAttempt,
   useLoad,
 } from '../../frame';
+import { reasonText } from '../../frame/case-reason';
 import { opensCases } from '../../frame/roles';
 import type { Beat } from '../../frame/story';
 import {
@@ -36,12 +40,16 @@ import { amountOf, type JournalRow, kindName, rowsOf, type Sheet } from '../../s
 import type { Step } from '../../shared/vouchers/case-words';
 import CaseAsset from './CaseAsset.vue';
 import { closeCase, handOver } from './decisions';
+import { knownReasons, lacksReasons, saveReasons, takeReasons, withReasons } from './reasons';
 
 const ASSETS_SHOWN = 5;
 const { id } = defineProps<{ id: string }>();
 const loaded = useLoad(() => get<Sheet>(`${CASES_PATH}/${encodeURIComponent(id)}`, { lang: 'zh' }));
 const found = computed(() => casesOf(loaded.data)[0]);
-const opening = computed(() => rowsOf<Step>(loaded.data, 'opening').at(0));
+const answer = computed(() => loaded.data ?? { tables: [] });
+const revealed = computed(() => withReasons(answer.value));
+const { failure, attempt } = useAttempt();
+const opening = computed(() => rowsOf<Step>(revealed.value, 'opening').at(0));
 const trades = computed(() =>
   rowsOf<JournalRow>(loaded.data, rowsOf(loaded.data, 'journal').length ? 'journal' : 'trades'),
 );
@@ -54,12 +62,14 @@ const ownSectors = () => me.value?.roles.flatMap((role) => /^sector-authority\/(
 const actions = computed(() => {
   // The ledger knows a sector's authority only by the sector that the statement names.
   const sector = found.value.sector ?? ownSectors()[0] ?? trades.value.at(-1)?.sector ?? '';
+  const reasons = knownReasons(answer.value);
   return [
-    ...(powers.value.hand_over === 'yes' ? [handOver(found.value, sector)] : []),
+    ...(powers.value.hand_over === 'yes' ? [handOver(found.value, sector, reasons)] : []),
     ...(powers.value.close === 'yes' && found.value.status !== 'closed'
-      ? [closeCase(found.value, ownSectors().includes(sector) ? sector : (ownSectors()[0] ?? sector))]
+      ? [closeCase(found.value, ownSectors().includes(sector) ? sector : (ownSectors()[0] ?? sector), reasons)]
       : []),
     ...(opensCases.value && hasRules5() ? [action(t('签署并保存案卷', 'Save the case file'), save)] : []),
+    ...(reasons.length ? [action(t('保存理由文件', 'Save the reasons'), async () => saveReasons(reasons, id))] : []),
   ];
 });
 
@@ -71,11 +81,11 @@ const beats = computed(() => {
       title: t('已立案，经办单位', 'Opened by'),
       ms: time,
       party: opening.value.signer,
-      quote: opening.value.reason,
+      quote: reasonText(opening.value.reason),
     };
-  for (const { time: ms, signer: party, addressees, reason: quote } of rowsOf<Step>(loaded.data, 'steps')) {
+  for (const { time: ms, signer: party, addressees, reason } of rowsOf<Step>(revealed.value, 'steps')) {
     const title = addressees ? t('已移交，经办单位', 'Handed over by') : t('已结案，经办单位', 'Closed by');
-    story.push({ title, ms, party, quote, names: addressees });
+    story.push({ title, ms, party, quote: reasonText(reason), names: addressees });
   }
   if (status === 'open')
     story.push({ state: 'now', title: t('核查后结案或移交', 'Look into it, then close it or hand it over') });
@@ -106,6 +116,17 @@ const beats = computed(() => {
               {{ t('接收部门：', 'To: ') }}<bdi translate="no">{{ beat.names.map(partyName).join(t('、', ', ')) }}</bdi>
             </p>
           </StoryLine>
+          <div v-if="lacksReasons(answer)" class="stack reasons no-print">
+            <FileDrop :label="t('理由文件', 'File of reasons')" @file="attempt(() => takeReasons($event, answer))">
+              {{
+                t(
+                  '请向经办单位索取，然后在此打开。文件不会上传。',
+                  'Ask that office for its file, and open it here. It is not uploaded.',
+                )
+              }}
+            </FileDrop>
+            <NoticeBar v-if="failure" kind="bad" :title="failure" />
+          </div>
           <ActionButtons v-if="actions.length" class="decide" :actions="actions" />
         </section>
         <section v-if="!found.day" class="card">
@@ -185,6 +206,9 @@ const beats = computed(() => {
 <style scoped>
 .title {
   margin-top: 2px;
+}
+.reasons {
+  margin-top: 16px;
 }
 .decide {
   justify-content: flex-start;

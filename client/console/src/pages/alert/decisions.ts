@@ -4,17 +4,32 @@ import { genesis, get, getAll, me, type Query, t, text, zone } from '../../frame
 import type { Case } from '../../shared/alerts/cases';
 import { type Action, action, type Answers, type Field, primary } from '../../shared/forms/form';
 import { rowsOf, type Sheet } from '../../shared/records/tables';
+import { keepReason, makeReason, type Reason, saveReasons } from './reasons';
 
-const REASON_BYTES_MAX = 512;
+const REASON_BYTES_MAX = 8000;
 const [ROWS_MAX, ROWS_PER_VALUE] = [500, 20];
 
 const reasonField = (): Field => ({
   name: 'reason',
   label: t('理由', 'Reason'),
+  wide: true,
+  hint: t(
+    '账本只记录理由的摘要。签署后理由将保存为文件，请妥善保管，并直接交给办案单位。',
+    'Only a digest reaches the ledger. Once you sign, the reason is saved as a file. Keep it, and give it to the offices that handle the case.',
+  ),
   check: (answer) =>
     new TextEncoder().encode(answer).length > REASON_BYTES_MAX &&
-    t('理由过长，请控制在 170 字以内。', 'This is too long. Keep it below 500 letters.'),
+    t('理由过长，请控制在 2,600 字以内。', 'This is too long. Keep it below 8,000 letters.'),
 });
+
+/** Salts one form's reason, and saves it with the case's earlier ones once it is signed. */
+function privateReason(earlier: Reason[] = [], id?: string) {
+  let reason = makeReason('');
+  return {
+    digest: (text: string) => keepReason((reason = text === reason.text ? reason : makeReason(text))),
+    save: async () => saveReasons([...earlier, reason], id),
+  };
+}
 
 function statement(form: string, alert: string, reason: string, sector = '', addressees: string[] = []) {
   const values = Object.entries({ alert, reason, sector })
@@ -70,13 +85,14 @@ async function selectRows({ party, asset, from, to, rows }: Answers): Promise<st
 export const openCase = (): Action =>
   action(t('立案', 'Open a case'), () => {
     let ids: string[] = [];
+    const { digest, save } = privateReason();
     return {
       note: t(
-        '案件引用符合全部所填条件的流水，以及另行列出的流水。当事方不会得知。',
-        'The case cites the rows that match all you fill in, and any further rows that you name. The parties are not told.',
+        '案件引用符合全部所填条件的流水，以及另行列出的流水。系统不会通知当事方，但所引流水号会写入账本，交易所、银行等节点运维方可据此推断调查对象。',
+        'The case cites the rows that match all you fill in, and any further rows that you name. The parties are not told. But the cited rows go onto the ledger, so whoever runs a node, such as an exchange or a bank, can infer whom you investigate.',
       ),
       fields: [
-        { ...reasonField(), wide: true },
+        reasonField(),
         { name: 'party', kind: 'party', label: t('涉及主体', 'Party'), optional: true },
         { name: 'asset', label: t('资产编码', 'Asset code'), optional: true },
         { name: 'from', kind: 'date', label: t('起始日', 'First day'), optional: true },
@@ -93,33 +109,40 @@ export const openCase = (): Action =>
         ids = await selectRows(answers);
       },
       operations({ reason }) {
-        const opening = statement('case-opening', '', reason);
+        const opening = statement('case-opening', '', digest(reason));
         for (let at = 0; at < ids.length; at += ROWS_PER_VALUE)
           opening.make_statement.values.push({ name: 'rows', value: ids.slice(at, at + ROWS_PER_VALUE).join(' ') });
         return [opening];
       },
+      signed: save,
     };
   });
 
-export const closeCase = (found: Case, sector: string): Action =>
-  action(t('结案', 'Close the case'), () => ({
-    note: t(
-      '只有能查看此预警的机构才能看到结案理由，交易各方看不到。',
-      'Only those who see this alert will see your reason. The parties to the trades will not.',
-    ),
-    fields: [reasonField()],
-    operations: ({ reason }) => [statement('alert-closure', found.id, reason, sector)],
-  }));
+export const closeCase = (found: Case, sector: string, earlier: Reason[]): Action =>
+  action(t('结案', 'Close the case'), () => {
+    const { digest, save } = privateReason(earlier, found.id);
+    return {
+      fields: [reasonField()],
+      operations: ({ reason }) => [statement('alert-closure', found.id, digest(reason), sector)],
+      signed: save,
+    };
+  });
 
-export const handOver = (found: Case, sector: string): Action =>
-  primary(t('移交主管部门', 'Hand over'), async () => ({
-    note: t(
-      '接收部门将在其“待办”中看到此预警及相关交易，并可冻结资产。交易各方不会得知。',
-      'The authority finds the alert and its trades in its inbox, and can freeze the asset. The parties are not told.',
-    ),
-    fields: [
-      { name: 'authority', label: t('接收部门', 'Authority'), choices: await competentAuthorities(found, sector) },
-      reasonField(),
-    ],
-    operations: ({ reason, authority }) => [statement('alert-referral', found.id, reason, sector, [authority])],
-  }));
+export const handOver = (found: Case, sector: string, earlier: Reason[]): Action =>
+  primary(t('移交主管部门', 'Hand over'), async () => {
+    const { digest, save } = privateReason(earlier, found.id);
+    return {
+      note: t(
+        '接收部门将在其“待办”中看到此预警及相关交易，并可冻结资产。交易各方不会得知。',
+        'The authority finds the alert and its trades in its inbox, and can freeze the asset. The parties are not told.',
+      ),
+      fields: [
+        { name: 'authority', label: t('接收部门', 'Authority'), choices: await competentAuthorities(found, sector) },
+        reasonField(),
+      ],
+      operations: ({ reason, authority }) => [
+        statement('alert-referral', found.id, digest(reason), sector, [authority]),
+      ],
+      signed: save,
+    };
+  });

@@ -19,6 +19,7 @@ import {
 import { caseAccount, caseLimits, citedHeadings, citedLines } from '../../shared/vouchers/case-words';
 import { checking, coverPage, element } from '../../shared/vouchers/cover';
 import { chain, prove } from '../../shared/vouchers/prove';
+import { withReasons } from './reasons';
 
 const STYLE = `<style>@page { size: A4 landscape } body { max-width: 70rem }
 table { width: 100%; border-collapse: collapse; font-size: 12px }
@@ -69,7 +70,7 @@ async function pageOf(answer: CaseAnswer & Book): Promise<string> {
 
 export async function saveCase(id: string): Promise<void> {
   const answer = await get<CaseAnswer & Book>(`${CASES_PATH}/${encodeURIComponent(id)}`, { lang: 'zh' });
-  const page = await pageOf(answer);
+  const page = await pageOf(withReasons(answer));
   const evidence = caseDigest(contentHash(status.value), utf8(page));
   const values = [
     { name: 'alert', value: id },

@@ -1,4 +1,5 @@
 // A case file in words, for its page and for the verifier. It uses only what the file holds.
+import { reasonText } from '../../frame/case-reason';
 import { dateTime, money, zone } from '../../frame/format';
 import { t, text, visible } from '../../frame/language';
 import { type CaseAnswer, type CaseContent, caseRows } from './case-file';
@@ -25,7 +26,8 @@ export function caseAccount(answer: CaseAnswer): string[] {
       ),
     );
   for (const table of ['opening', 'steps']) {
-    for (const { time, signer, addressees, reason } of caseRows<Step>(answer, table)) {
+    for (const { time, signer, addressees, reason: value } of caseRows<Step>(answer, table)) {
+      const reason = reasonText(value);
       const who = `${dateTime(time)}  ${nameIn(answer, signer)}`;
       const to = addressees?.map((one) => nameIn(answer, one)).join(t('、', ', '));
       if (table === 'opening') lines.push(t(`${who}立案：${reason}`, `${who} opened it: ${reason}`));
