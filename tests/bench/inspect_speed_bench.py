@@ -2,6 +2,7 @@
 """Compares the processor time of `sanquan inspect` with that of DuckDB's SUMMARIZE, on invented CSV files of 100 MB.
 
 It then inspects 1 GB, which should take at most twelve times as long, in 200 MB. It needs `pip install duckdb`.
+With --against, another release's programs take the place of DuckDB.
 """
 
 import argparse
@@ -63,6 +64,7 @@ def measure(programs: pathlib.Path, file: pathlib.Path, rows: int) -> tuple[floa
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("bin", type=pathlib.Path, help="the folder of the programs")
+    parser.add_argument("--against", type=pathlib.Path, help="the folder of another release's programs")
     parser.add_argument("--runs", type=int, default=3)
     parser.add_argument("--large", type=int, default=1000, help="the megabytes of the large file; 0 leaves it out")
     options = parser.parse_args()
@@ -73,9 +75,11 @@ def main() -> None:
             ours, theirs = [], []
             for _ in range(options.runs):
                 ours.append(measure(options.bin, file, rows)[0])
-                theirs.append(float(subprocess.check_output([sys.executable, "-c", SUMMARIZE, file])))
-            median = statistics.median(ours)
-            print(f"{name}, {file.stat().st_size / 1e6:.0f} MB: {median:.2f} s; DuckDB {statistics.median(theirs):.2f} s", flush=True)
+                theirs.append(measure(options.against, file, rows)[0] if options.against
+                              else float(subprocess.check_output([sys.executable, "-c", SUMMARIZE, file])))
+            median, other = statistics.median(ours), statistics.median(theirs)
+            print(f"{name}, {file.stat().st_size / 1e6:.0f} MB: {median:.2f} s, {median / other:.2f} times the {other:.2f} s of",
+                  options.against or "DuckDB", flush=True)
             if name == "sales" and options.large:
                 rows = write_table(file, header, row, options.large)
                 seconds, megabytes = sorted(measure(options.bin, file, rows) for _ in range(options.runs))[options.runs // 2]

@@ -7,7 +7,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { after, test } from 'node:test';
 import { gzipSync } from 'node:zlib';
-import { zipSync } from 'fflate';
+import { unzipSync, zipSync } from 'fflate';
 import { openModules } from './modules.mjs';
 import { CASES, savedAgain } from './reading-cases.mjs';
 
@@ -62,8 +62,18 @@ test('the command line finds the same', async (context) => {
         'inspect',
         join(folder, 'file'),
       ]);
-      assert.deepEqual({ ...(await inspect(bytes)), detail: '' }, { ...JSON.parse(stdout), detail: '' });
+      const theirs = JSON.parse(stdout);
+      // Only the command line searches a file without tables, so the browser names more of it as unread.
+      const apart = { detail: '', ...(!theirs.inspected && { skipped_files: 0, unread_parts: [] }) };
+      assert.deepEqual({ ...(await inspect(bytes)), ...apart }, { ...theirs, ...apart });
     });
+});
+
+test('it names the parts that it has not read', async () => {
+  const [part, xml] = ['xl/pivotCache/pivotCacheRecords1.xml', Buffer.from('<r><s v="Dali"/></r>')];
+  const workbook = zipSync({ ...unzipSync(CASES['merged cells'].file), [part]: xml });
+  const { unread_parts } = await inspect(zipSync({ 'a.xlsx': workbook, 'b.xml': xml, '13912966274.xml': xml }));
+  assert.deepEqual(unread_parts, [`a.xlsx/${part}`, 'b.xml', '#3']);
 });
 
 test('a very wide file fits a statement, and keeps its column of identifiers', async () => {

@@ -26,7 +26,14 @@ defineProps<{ result?: Inspection; findings: Column[]; advice: string; remarks: 
     <NoticeBar v-if="result && (!result.inspected || result.skipped_files)" kind="warn">
       <p v-if="!result.inspected">{{ notInspectedText(result) }}</p>
       <p v-if="result.skipped_files" translate="no">{{ unreadText(result) }}</p>
-      <p>{{ t('命令 sanquan inspect 可在更多格式中查找个人标识。', 'The command “sanquan inspect” searches more formats for identifiers of people.') }}</p>
+      <p>
+        {{
+          t(
+            '命令 sanquan inspect 可在更多格式中查找个人标识。',
+            'The command “sanquan inspect” searches more formats for identifiers of people.',
+          )
+        }}
+      </p>
     </NoticeBar>
     <NoticeBar v-if="remarks.length" kind="warn">
       <p v-for="remark in remarks" :key="remark" translate="no">{{ remark }}</p>

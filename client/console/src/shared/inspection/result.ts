@@ -1,6 +1,6 @@
 // An inspection's columns and findings, in words.
 import { count, t, visible } from '../../frame';
-import { KINDS, NOTES_COLUMN, type Column, type Inspection } from '../scan/inspection';
+import { KINDS, NOTES_COLUMN, WHOLE_FILE, type Column, type Inspection } from '../scan/inspection';
 
 export * from '../scan/inspection';
 
@@ -55,7 +55,8 @@ export function identifiersText({ kinds }: Column): string {
 
 export function findingText(column: Column): string {
   const [name, found] = [namesText([column]), identifiersText(column)];
-  if (column.name === NOTES_COLUMN) return t(`表格以外的文字含有 ${found}。`, `The text outside the tables holds ${found}.`);
+  if (column.name === NOTES_COLUMN)
+    return t(`表格以外的文字含有 ${found}。`, `The text outside the tables holds ${found}.`);
   return t(`“${name}”列含有 ${found}。`, `The column “${name}” holds ${found}.`);
 }
 
@@ -69,9 +70,15 @@ export const notInspectedText = ({ reason }: Inspection) =>
 
 /** Empty if all was read. A signed inspection has only the number of the unread parts. */
 export function unreadText({ skipped_files: all = 0, unread_parts: names = [] }: Inspection): string {
-  const named = [...names.map((name) => visible(name)), ...(names.length < all ? ['…'] : [])].join(t('、', ', '));
+  const shown = names.map((name) => (name === WHOLE_FILE ? t('文件本身', 'the file itself') : visible(name)));
+  const named = [...shown, ...(names.length < all ? ['…'] : [])].join(t('、', ', '));
   const parts = names.length ? named : t(`${count(all)} 个部分`, `${count(all)} of the file’s parts`);
-  return all ? t(`未能完整读取：${parts}。其中可能含有个人标识。`, `Not read in full: ${parts}. Identifiers of people may be there.`) : '';
+  return all
+    ? t(
+        `未能完整读取：${parts}。其中可能含有个人标识。`,
+        `Not read in full: ${parts}. Identifiers of people may be there.`,
+      )
+    : '';
 }
 
 export function inspect(file: Blob, signal?: AbortSignal): Promise<Inspection> {

@@ -153,10 +153,18 @@ export class Counter {
         ...(sheet && sheets.length > 1 && { sheet }),
       })),
     );
-    const notes = counted(NOTES_COLUMN, this.notes.counts('').map((found, kind) => found + this.loose[kind]));
+    const notes = counted(
+      NOTES_COLUMN,
+      this.notes.counts('').map((found, kind) => found + this.loose[kind]),
+    );
     if (notes.identifiers) columns.push(notes);
     const { unread } = this;
-    const common = { version: INSPECTOR_VERSION, bytes, identifiers: sumOf(columns.map((one) => one.identifiers)), ...(unread.length > 0 && { skipped_files: unread.length, unread_parts: unread.slice(0, UNREAD_NAMES_MAX) }) };
+    const common = {
+      version: INSPECTOR_VERSION,
+      bytes,
+      identifiers: sumOf(columns.map((one) => one.identifiers)),
+      ...(unread.length > 0 && { skipped_files: unread.length, unread_parts: unread.slice(0, UNREAD_NAMES_MAX) }),
+    };
     if (failure || sheets.length === 0) {
       const findings = columns.filter((one) => one.identifiers).map((one) => ({ ...one, empty: 0 }));
       return {

@@ -66,7 +66,15 @@ interface Setting {
 }
 
 export class IdentifierTally {
-  private readonly hits = CHECKS.map(() => ({ passed: 0, strong: 0, sure: 0, inText: 0, failed: 0, doubtfulPassed: 0, doubtfulFailed: 0 }));
+  private readonly hits = CHECKS.map(() => ({
+    passed: 0,
+    strong: 0,
+    sure: 0,
+    inText: 0,
+    failed: 0,
+    doubtfulPassed: 0,
+    doubtfulFailed: 0,
+  }));
   private emails = 0;
   private quantities = 0;
 
@@ -118,7 +126,8 @@ export class IdentifierTally {
     for (const [kind, check] of CHECKS.entries()) {
       const likeness = check(digits);
       if (!likeness) continue;
-      const isSure = (kind === ID_NUMBER && likeness === 'strong') || (kind === MOBILE && isDialled) || hasCue(words, kind);
+      const isSure =
+        (kind === ID_NUMBER && likeness === 'strong') || (kind === MOBILE && isDialled) || hasCue(words, kind);
       if (isDoubtful && !isSure) {
         hits[kind].doubtfulPassed++;
         return true;

@@ -6,6 +6,8 @@ export const INSPECTOR_VERSION = 1;
 export const KINDS = ['id_number', 'mobile', 'bank_card', 'email'] as const;
 /** It stands for the titles and notes around a table, if they hold identifiers. */
 export const NOTES_COLUMN = '#notes';
+/** Among the unread parts, it stands for the inspected file itself. */
+export const WHOLE_FILE = '#file';
 
 export type Column = api.InspectedColumn;
 /** Unless it is `inspected`, it has only the columns in which identifiers were found before the reading ended. */

@@ -6,9 +6,9 @@ import { CsvRows, separatorOf } from '../sheets/csv';
 import { guessEncoding } from '../sheets/encoding';
 import { isCutOff, readHtmlTables } from '../sheets/html-table';
 import { readWorkbook } from '../sheets/workbook';
-import { budget } from '../sheets/workbook-parts';
+import { budget, Parts } from '../sheets/workbook-parts';
 import { Counter, innerName, TABLES_MAX } from './counter';
-import type { Inspection } from './inspection';
+import { WHOLE_FILE, type Inspection } from './inspection';
 import { JsonTables } from './json-tables';
 import { JsonTokens } from './json-tokens';
 import { Layout } from './layout';
@@ -17,8 +17,8 @@ import { Layout } from './layout';
 const [BYTES_MAX, HEAD_BYTES] = [128 << 20, 8 << 20];
 const [DEPTH_MAX, PACKED_PIECE_BYTES] = [3, 16 << 10];
 const LITTER = /(^|\/)(\.DS_Store|Thumbs\.db|)$|^__MACOSX\/(.*\/)?\._[^/]*$/;
-/** The parts of a workbook that give its cells or hold no values, and those that describe it, with its author and links. */
-const CELL_PARTS = /^xl\/((worksheets\/[^/]+|sharedStrings|styles|calcChain)\.xml$|theme\/|printerSettings\/)/i;
+/** The parts of a workbook that hold no values, and those that describe it, with its author and links. */
+const FORMAT_PARTS = /^xl\/((styles|calcChain)\.xml$|theme\/|printerSettings\/)/i;
 const DESCRIBING_PARTS = /\.rels$|^(\[Content_Types]|docProps\/\w+|xl\/(workbook|metadata|tables\/\w+))\.xml$/i;
 /** As in client/inspect/rows/formats.cc. */
 const XLS_EXTRAS = ['\xb6\x01\x12\0', '_\0S\0X\0_\0D\0B\0', 'M\0B\0D\0'];
@@ -72,15 +72,17 @@ class FileTables {
   private readXls(bytes: Uint8Array, name: string): void {
     this.addSheets(readBinaryWorkbook(bytes, true), name);
     const text = new TextDecoder('latin1').decode(bytes);
-    if (XLS_EXTRAS.some((mark) => text.includes(mark))) this.counter.noteUnread(innerName(name, '#comments-and-objects'));
+    if (XLS_EXTRAS.some((mark) => text.includes(mark)))
+      this.counter.noteUnread(innerName(name, '#comments-and-objects'));
   }
 
-  private readXlsx(bytes: Uint8Array, parts: string[], outer: string): void {
-    this.addSheets(readWorkbook(bytes, true), outer);
+  private readXlsx(bytes: Uint8Array, names: string[], outer: string): void {
+    const parts = new Parts(bytes);
+    this.addSheets(readWorkbook(bytes, true, parts), outer);
     for (const part of Object.values(unzipSync(bytes, { filter: ({ name }) => DESCRIBING_PARTS.test(name) })))
       this.counter.addText(decoded(part));
-    for (const name of parts.map((part) => part.replace(/\\/g, '/')))
-      if (![LITTER, CELL_PARTS, DESCRIBING_PARTS].some((known) => known.test(name)))
+    for (const name of names.map((part) => part.replace(/\\/g, '/')))
+      if (!parts.wasRead(name) && ![LITTER, FORMAT_PARTS, DESCRIBING_PARTS].some((known) => known.test(name)))
         this.counter.noteUnread(innerName(outer, entryName(name)));
   }
 
@@ -145,5 +147,6 @@ export async function inspectFile(file: Blob): Promise<Inspection> {
     () => undefined,
     (error) => (error instanceof RangeError ? 'too_large' : 'unreadable'),
   );
+  if (failure || !isWhole) tables.counter.noteUnread(WHOLE_FILE);
   return tables.counter.finish(file.size, isWhole ? failure : 'too_large');
 }

@@ -41,6 +41,7 @@ const keyOf = (path: string) =>
 
 export class Parts {
   readonly #parts: Map<string, Uint8Array>;
+  readonly #read = new Set<string>();
   readonly #spendParsed = budget(UNPACKED_BYTES_MAX); // Many sheets can name one part.
 
   constructor(bytes: Uint8Array) {
@@ -59,10 +60,15 @@ export class Parts {
     return this.#parts.has(keyOf(path));
   }
 
+  wasRead(path: string): boolean {
+    return this.#read.has(keyOf(path));
+  }
+
   /** Hands each element that has a reader to it, and keeps nothing else. */
   read(path: string, readers: Record<string, (node: XmlNode) => void>): void {
     const part = this.#parts.get(keyOf(path));
     if (!part) throw new Error(`${path} is missing`);
+    this.#read.add(keyOf(path));
     this.#spendParsed(part.length);
     const open: XmlNode[] = [];
     const addText = (text: string) => open.length && (open[open.length - 1].text += text);

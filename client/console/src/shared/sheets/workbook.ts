@@ -111,8 +111,11 @@ class Workbook extends Grid {
 }
 
 /** The rows have holes where cells are blank. Throws a RangeError if the workbook is too large. */
-export function readWorkbook(bytes: Uint8Array, withHidden = false): { name: string; rows: Row[] }[] {
-  const parts = new Parts(bytes);
+export function readWorkbook(
+  bytes: Uint8Array,
+  withHidden = false,
+  parts = new Parts(bytes),
+): { name: string; rows: Row[] }[] {
   const book = Object.assign(new Workbook(parts), { withHidden });
   const main = parts.has('_rels/.rels') ? parts.links('').find(({ type }) => type === 'officeDocument') : undefined;
   const path = main?.path ?? 'xl/workbook.xml';
