@@ -12,13 +12,16 @@
 #include <set>
 
 #include "client/support/answer.h"
+#include "client/support/read_file.h"
 #include "client/support/running_digest.h"
 #include "client/support/write_file.h"
+#include "ledger/codec/toml_parser.h"
 
 namespace sanquan::backup {
 namespace {
 
 constexpr std::uint64_t kCopiedPieceBytes = 1U << 20U;
+constexpr std::size_t kSavedSettingsBytesMax = 1U << 20U;
 
 boost::json::array paths_json(const Paths& paths) {
     boost::json::array list;
@@ -32,6 +35,9 @@ Paths member_paths(const boost::json::object& object, const char* name) {
     const auto texts = member_texts(object, name);
     return {texts.begin(), texts.end()};
 }
+
+// An earlier release must refuse encrypted copies, or it would restore them as they are.
+const char* format_of(const Contents& contents) { return contents.recipients.empty() ? "1" : "2"; }
 
 boost::json::object parse_line(const std::string& line) {
     boost::json::parse_options options;
@@ -67,6 +73,7 @@ fs::path Contents::copy_of(const Entry& entry) const {
 bool Contents::is_sound(const Entry& entry) const {
     const auto file = OpenFile::open(copy_of(entry), O_RDONLY | O_NOFOLLOW);
     Entry found = entry;
+    found.size = recipients.empty() ? entry.size : entry.encrypted_size;
     return file && copy_and_hash(*file, {}, found) && found.content == entry.content;
 }
 
@@ -75,7 +82,14 @@ Status save_contents(const Contents& contents) {
     const auto add = [&](const boost::json::object& line) {
         text += boost::json::serialize(line) + '\n';
     };
-    add({{"format", "1"},
+    boost::json::array faults;
+    for (const Fault& fault : contents.faults) {
+        faults.emplace_back(boost::json::object{
+            {"path", fault.path.string()}, {"kind", fault.kind}, {"last_good", fault.last_good}});
+    }
+    add({{"format", format_of(contents)},
+         {"recipients", boost::json::array(contents.recipients.begin(), contents.recipients.end())},
+         {"faults", faults},
          {"began_ms", std::to_string(contents.began.value)},
          {"roots", paths_json(contents.roots)},
          {"left_out", paths_json(contents.left_out)}});
@@ -85,6 +99,7 @@ Status save_contents(const Contents& contents) {
              {"user", entry.user},
              {"modified_s", std::to_string(entry.modified_s)},
              {"size", std::to_string(entry.size)},
+             {"encrypted_size", std::to_string(entry.encrypted_size)},
              {"content", entry.content},
              {"version", entry.version}});
     }
@@ -99,6 +114,15 @@ Result<Contents> load_contents(const fs::path& folder) {
     const auto head = parse_line(line);
     Contents contents{folder, TimeMs{member_number(head, "began_ms")}, member_paths(head, "roots"),
                       member_paths(head, "left_out")};
+    contents.recipients = member_texts(head, "recipients");
+    if (const auto* faults = head.if_contains("faults"); faults != nullptr && faults->is_array()) {
+        for (const auto& fault : faults->get_array()) {
+            if (const auto* row = fault.if_object()) {
+                contents.faults.push_back({member_text(*row, "path"), member_text(*row, "kind"),
+                                           member_text(*row, "last_good")});
+            }
+        }
+    }
     RunningDigest lines(HashAlgorithm::kSha256, line + '\n');
     while (std::getline(file, line) && line.starts_with('{')) {
         lines.add(line + '\n');
@@ -106,10 +130,11 @@ Result<Contents> load_contents(const fs::path& folder) {
         contents.entries.push_back({member_text(row, "path"), member_number(row, "mode"),
                                     member_text(row, "user"), member_number(row, "modified_s"),
                                     member_number(row, "size"), member_text(row, "content"),
-                                    member_text(row, "version")});
+                                    member_text(row, "version"),
+                                    member_number(row, "encrypted_size")});
     }
-    if (line != '"' + lines.digest().hex() + '"' || member_text(head, "format") != "1" ||
-        !is_tree(contents)) {
+    if (line != '"' + lines.digest().hex() + '"' ||
+        member_text(head, "format") != format_of(contents) || !is_tree(contents)) {
         return fail(Code::kCorrupt, (folder / kContentsFile).string() +
                                         " is damaged, or of a later release; name another backup, "
                                         "or take the copies from its folder `files`");
@@ -145,6 +170,11 @@ fs::path real_path(const fs::path& path) {
     fs::path real = fs::weakly_canonical(absolute, error);
     real = error ? absolute.lexically_normal() : real;
     return real.has_filename() ? real : real.parent_path();
+}
+
+std::string load_setting(const fs::path& file, const char* key) {
+    const auto settings = read_toml(read_whole_file(file, kSavedSettingsBytesMax).value_or(""));
+    return settings ? settings->at_path(key).value_or(std::string()) : std::string();
 }
 
 Status check_io(const fs::path& path, const std::error_code& error) {

@@ -1,4 +1,4 @@
-// What a backup holds. Its files are plain copies, so they can be read without this program.
+// What a backup holds. Its files are plain copies or files of `age`, so they can be read without this program.
 //
 // grammar: BACKUP/files/ABSOLUTE-PATH     a copy
 //          BACKUP/sanquan-backup.jsonl    a head, a line for each entry, and the SHA-256 of those lines
@@ -9,6 +9,7 @@
 #include <string>
 #include <vector>
 
+#include "client/backup/age.h"
 #include "client/support/open_file.h"
 #include "ledger/base/ids.h"
 
@@ -25,8 +26,20 @@ struct Entry {
     std::string user;        // by name, because numbers differ between machines
     std::uint64_t modified_s = 0;
     std::uint64_t size = 0;
-    std::string content = {};  // a file's SHA-256, or a link's target
+    std::string content = {};  // the SHA-256 of a file's copy, or a link's target
     std::string version = {};  // changes whenever the file is written
+    std::uint64_t encrypted_size = 0;
+};
+
+constexpr const char* kMissingSource = "missing";
+constexpr const char* kEmptiedSource = "emptied";
+constexpr const char* kDamagedSource = "damaged";
+
+// A source that was not sound when the backup was made.
+struct Fault {
+    fs::path path;
+    std::string kind;            // one of the three above
+    std::string last_good = {};  // the name of a backup beside this one, if any has a good copy
 };
 
 struct Contents {
@@ -35,6 +48,8 @@ struct Contents {
     Paths roots = {};
     Paths left_out = {};              // what the user must bring back in another way
     std::vector<Entry> entries = {};  // a folder comes before what it holds
+    Recipients recipients = {};       // empty: the copies are plain
+    std::vector<Fault> faults = {};
 
     [[nodiscard]] fs::path copy_of(const Entry& entry) const;
     // Whether the file's copy can be read, and has its checksum.
@@ -52,6 +67,8 @@ Paths load_backups(const fs::path& folder);
 bool is_within(const fs::path& path, const Paths& folders);
 // Absolute, and without links or a slash at the end.
 fs::path real_path(const fs::path& path);
+// A text in a TOML file, such as "keys.vote_key"; empty if there is none.
+std::string load_setting(const fs::path& file, const char* key);
 // kIo with the path, if there is an error.
 Status check_io(const fs::path& path, const std::error_code& error);
 // Copies up to `entry.size` bytes to a new file, unless `to` is empty. It sets the entry's size and content.

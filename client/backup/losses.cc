@@ -1,5 +1,10 @@
 #include "client/backup/losses.h"
 
+#include <pwd.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include <algorithm>
 #include <set>
 #include <utility>
 
@@ -14,6 +19,9 @@ namespace {
 std::string kind_marked_by(const fs::path& file) {
     const std::string name = file.filename();
     const std::string folder = file.parent_path().filename();
+    if (file.native().find(fmt::format("/{}/shared/", kFoundingFolder)) != std::string::npos) {
+        return "";  // the settings of all founders' nodes
+    }
     if (name == "serve.lock" || name == "files.toml") {
         return folder == "host" ? "host" : "seller";
     }
@@ -22,6 +30,7 @@ std::string kind_marked_by(const fs::path& file) {
     }
     return name == "node.toml"           ? "node"
            : name == portal::kPortalLock ? "portal"
+           : name == kJoinedFile         ? "services"
            : name == "memos"             ? "bank"
            : folder == "evidence"        ? "evidence"
                                          : "";
@@ -36,20 +45,59 @@ fs::path profile_above(fs::path folder, const fs::path& otherwise) {
     return otherwise;
 }
 
+// Data that root made would be closed to the node, whose user may not enter root's present folder either.
+std::string as_owner_of(const fs::path& folder) {
+    struct stat facts{};
+    const passwd* owner = ::stat(folder.c_str(), &facts) == 0 && facts.st_uid != ::geteuid()
+                              ? ::getpwuid(facts.st_uid)
+                              : nullptr;
+    return owner == nullptr ? ""
+                            : fmt::format("env -C / setpriv --reuid {} --regid {} --init-groups ",
+                                          shell_word(owner->pw_name), owner->pw_gid);
+}
+
+void advise_node(const Session& session, Loss& loss) {
+    const fs::path settings = loss.folder / "node.toml";
+    const std::string program = as_owner_of(loss.folder) + "sanquan-node";
+    const std::string config = flag_with("config", settings.string());
+    if (load_setting(settings, "role") == "audit") {
+        loss.advice = session.say(
+            "The audit node has its keys and settings, but no data. Restore its own backup, which "
+            "the timer wrote to /var/backups/sanquan-nodes. Without one, see "
+            "docs/operate/recover.md.",
+            "审计节点的密钥和配置已恢复，但没有数据。请恢复该节点的备份（定时任务将其写入 "
+            "/var/backups/sanquan-nodes）；如无备份，请参阅 docs/operate/recover.md。");
+        loss.next = {program + " restore" + config + " --from NODE-BACKUP"};
+        return;
+    }
+    loss.advice = session.say(
+        "The validator has its keys and settings, but no data. Make sure that its old machine "
+        "stays off. After this command it fetches the ledger when it starts. To use a backup of "
+        "the ledger instead, or without a quorum of other validators, see docs/operate/recover.md.",
+        "验证节点的密钥和配置已恢复，但没有数据。请确认原机器不再启动。执行以下命令后，节点启动时会"
+        "自行同步账本；如要改用账本备份，或其他验证节点不足法定数，请参阅 "
+        "docs/operate/recover.md。");
+    loss.next = {program + " init" + config + " --after-loss"};
+}
+
+void advise_services(const Session& session, Loss& loss) {
+    loss.advice = session.say("Once the nodes are prepared, start all services and timers again.",
+                              "节点准备就绪后，请重新启动全部服务和定时任务。");
+    loss.next = {
+        "sanquan network join" + flag_with("plan", (loss.folder / "plan.toml").string()) +
+        flag_with("dir", loss.folder.parent_path().string()) +
+        flag_with("from", (loss.folder / "shared").string()) +
+        flag_with("organisation", load_setting(loss.folder / kJoinedFile, "organisation")) +
+        flag_with("digest", load_setting(loss.folder / kJoinedFile, "digest")) +
+        " --only-configure --install"};
+}
+
 void advise(const Session& session, const std::string& day, Loss& loss) {
     const std::string profile = flag_with("profile", session.profile_dir.string());
     if (loss.kind == "node") {
-        loss.advice = session.say(
-            "The node has its keys and settings, but no data. Make sure that its old machine stays "
-            "off. Restore its own backup as the node's user, and start it. Without a backup, or "
-            "without a quorum of other validators, see "
-            "docs/operate/recover.md.",
-            "节点的密钥和配置已恢复，但没有数据。请确认原机器不再启动，以节点的系统用户恢复其备份后"
-            "再启动节"
-            "点；如无备份，或其他验证节点不足法定数，请参阅 docs/operate/recover.md。");
-        loss.next = {"sanquan-node restore" +
-                     flag_with("config", (loss.folder / "node.toml").string()) +
-                     " --from NODE-BACKUP"};
+        advise_node(session, loss);
+    } else if (loss.kind == "services") {
+        advise_services(session, loss);
     } else if (loss.kind == "host") {
         loss.advice = session.say(
             "The host lacks later uploads, unless they are in S3. Start it: it then puts each "
@@ -134,9 +182,12 @@ std::vector<Loss> load_losses(const Session& session, const Restore& restore) {
         if (const Status compared = compare_with_ledger(own, loss); !compared) {
             loss.failure = compared.error();
         }
-        // The other services need their node.
-        losses.insert(kind == "node" ? losses.begin() : losses.end(), std::move(loss));
+        losses.push_back(std::move(loss));
     }
+    // The services need their node, and the other steps need the services.
+    std::ranges::stable_sort(losses, {}, [](const Loss& loss) {
+        return std::pair(loss.kind != "node", loss.kind != "services");
+    });
     return losses;
 }
 

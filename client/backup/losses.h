@@ -10,6 +10,10 @@
 
 namespace sanquan::backup {
 
+// `network join --install` keeps its inputs in this folder of the profile: plan.toml, shared and joined.toml.
+constexpr const char* kFoundingFolder = "founding";
+constexpr const char* kJoinedFile = "joined.toml";
+
 struct Loss {
     std::string kind;  // node, host, seller, portal, bank, evidence or watch
     fs::path folder;

@@ -11,11 +11,14 @@
 
 #include "client/portal/restored_portal.h"
 #include "client/support/progress.h"
+#include "client/support/read_file.h"
+#include "client/support/visible.h"
 
 namespace sanquan::backup {
 namespace {
 
 constexpr const char* kStage = ".restoring";
+constexpr std::size_t kAgeIdentityBytesMax = 65'536;
 
 bool holds_files(const fs::path& folder) {
     std::error_code error;
@@ -47,6 +50,7 @@ class RootRestore {
   public:
     RootRestore(const Restore& restore, const Entry& root)
         : contents_(restore.contents),
+          identity_(restore.identity.view()),
           root_(root),
           place_(restore.place_of(root.path)),
           stage_(S_ISDIR(root.mode) ? place_ / kStage : fs::path(place_.string() + kStage)) {}
@@ -108,6 +112,19 @@ class RootRestore {
         return check_io(to, error);
     }
 
+    // kCorrupt if the copy is damaged.
+    Status copy_back(const Entry& entry, const fs::path& path) const {
+        const fs::path copy = contents_.copy_of(entry);
+        if (!contents_.recipients.empty()) {
+            return contents_.is_sound(entry) ? decrypt_file(identity_, copy, path)
+                                             : fail(Code::kCorrupt, "");
+        }
+        const auto file = OpenFile::open(copy, O_RDONLY | O_NOFOLLOW);
+        Entry found = entry;
+        SANQUAN_TRY(file ? copy_and_hash(*file, path, found) : fail(Code::kCorrupt, ""));
+        return found.content == entry.content ? Status() : fail(Code::kCorrupt, "");
+    }
+
     Status stage_entry(const Entry& entry, TimeMs now, Paths& damaged) const {
         const fs::path path = staged(entry);
         std::error_code error;
@@ -123,10 +140,8 @@ class RootRestore {
         if (path.filename() == portal::kPortalLock) {
             SANQUAN_TRY(portal::note_restore(path.parent_path(), {contents_.began, now}));
         }
-        const auto file = OpenFile::open(contents_.copy_of(entry), O_RDONLY | O_NOFOLLOW);
-        Entry found = entry;
-        const Status copied = file ? copy_and_hash(*file, path, found) : fail(Code::kCorrupt, "");
-        if (copied ? found.content != entry.content : copied.error().code == Code::kCorrupt) {
+        const Status copied = copy_back(entry, path);
+        if (!copied && copied.error().code == Code::kCorrupt) {
             damaged.emplace_back(entry.path);
             fs::remove(path, error);
             return check_io(path, error);
@@ -136,6 +151,7 @@ class RootRestore {
     }
 
     const Contents& contents_;
+    ByteView identity_;
     const Entry& root_;
     fs::path place_;
     fs::path stage_;
@@ -175,6 +191,7 @@ Result<Restore> plan_restore(const Language& language, const fs::path& from, con
         };
         std::erase_if(contents.entries, [&](const Entry& entry) { return is_other(entry.path); });
         std::erase_if(contents.left_out, is_other);
+        std::erase_if(contents.faults, [&](const Fault& fault) { return is_other(fault.path); });
         if (contents.entries.empty() || contents.entries.front().path != contents.roots.front() ||
             S_ISLNK(contents.entries.front().mode)) {
             return fail(Code::kBadRequest,
@@ -183,6 +200,11 @@ Result<Restore> plan_restore(const Language& language, const fs::path& from, con
                                      only.string(), known));
         }
     }
+    // A bad file would stand in the way of its good copy, because a restore replaces nothing.
+    std::erase_if(contents.entries, [&](const Entry& entry) {
+        const auto fault = std::ranges::find(contents.faults, fs::path(entry.path), &Fault::path);
+        return S_ISREG(entry.mode) && fault != contents.faults.end() && !fault->last_good.empty();
+    });
     restore.shared = contents.roots.front();
     for (const fs::path& root : contents.roots) {
         while (restore.shared.has_relative_path() && !is_within(root, {restore.shared})) {
@@ -191,6 +213,41 @@ Result<Restore> plan_restore(const Language& language, const fs::path& from, con
     }
     restore.to = to.empty() ? restore.shared : real_path(to);
     return restore;
+}
+
+Status unlock_backup(const Language& language, const fs::path& identity_file, Restore& restore) {
+    const Contents& contents = restore.contents;
+    if (contents.recipients.empty()) {
+        return {};
+    }
+    std::string keys;
+    for (const std::string& key : contents.recipients) {
+        keys.append(" ").append(visible(key));
+    }
+    if (identity_file.empty()) {
+        return fail(
+            Code::kBadRequest,
+            language.say(
+                "the backup is encrypted; add --identity FILE, with the private key of one of:{0}",
+                "备份已加密；请加上 --identity 文件，其中应为以下任一公钥对应的私钥：{0}", keys));
+    }
+    SANQUAN_TRY_ASSIGN(const Bytes identity, read_whole_file(identity_file, kAgeIdentityBytesMax));
+    restore.identity = SecretBytes(identity);
+    const auto sample = std::ranges::find_if(contents.entries, [&](const Entry& entry) {
+        return S_ISREG(entry.mode) && contents.is_sound(entry);
+    });
+    const Status tried = sample == contents.entries.end()
+                             ? Status()
+                             : check_identity(identity, contents.copy_of(*sample));
+    if (!tried) {
+        return fail(Code::kBadRequest,
+                    language.say(
+                        "cannot decrypt the backup ({0}); it needs the package age, and the "
+                        "private key of one of:{1}",
+                        "无法解密备份（{0}）；须安装 age 软件包，并提供以下任一公钥对应的私钥：{1}",
+                        tried.error().context, keys));
+    }
+    return {};
 }
 
 Paths find_damaged_copies(const Contents& contents) {

@@ -6,8 +6,10 @@
 
 #include <algorithm>
 #include <map>
+#include <ranges>
 #include <utility>
 
+#include "client/backup/faults.h"
 #include "client/portal/portal_settings.h"
 #include "client/portal/restored_portal.h"
 #include "client/support/last_block.h"
@@ -30,15 +32,28 @@ bool is_transient(const std::string& name, bool is_service) {
            (is_service && (name == "fingerprints" || name == "stock.json"));
 }
 
-class Copier {
-  public:
-    Copier(const Session& session, const BackupOptions& options, Saved& saved)
-        : options_(options), saved_(saved), progress_(session, session.say("Copying", "正在复制")) {
-        if (const Paths earlier = load_backups(options.to); !earlier.empty()) {
-            previous_ = load_contents(earlier.back()).value_or(Contents());
-            std::ranges::sort(previous_.entries, {}, &Entry::path);
+// Another job may save other folders to the same place.
+Contents load_previous(const fs::path& folder, const Paths& roots) {
+    const Paths earlier = load_backups(folder);
+    for (const fs::path& backup : earlier | std::views::reverse) {
+        Contents old = load_contents(backup).value_or(Contents());
+        std::ranges::sort(old.entries, {}, &Entry::path);
+        if (std::ranges::any_of(old.entries,
+                                [&](const Entry& entry) { return is_within(entry.path, roots); })) {
+            return old;
         }
     }
+    return {};
+}
+
+class Copier {
+  public:
+    Copier(const Session& session, const BackupOptions& options, const Contents& previous,
+           Saved& saved)
+        : options_(options),
+          saved_(saved),
+          progress_(session, session.say("Copying", "正在复制")),
+          previous_(previous) {}
 
     // SECURITY: root copies folders that services can write. `handle` names the same file through its open folder,
     // and no link is followed, so a service cannot have another's file copied into its own backup.
@@ -69,16 +84,46 @@ class Copier {
         Entry entry{path, facts.st_mode, user_name(facts.st_uid),
                     static_cast<std::uint64_t>(facts.st_mtim.tv_sec)};
         if (S_ISDIR(facts.st_mode)) {
+            if (struct stat above{}; ::fstatat(file->descriptor(), "..", &above, 0) == 0 &&
+                                     above.st_dev != facts.st_dev) {
+                entry.version = kMountPoint;
+            }
             return add_folder(entry, fmt::format("/proc/self/fd/{}", file->descriptor()));
         }
         entry.size = static_cast<std::uint64_t>(facts.st_size);
         entry.version = fmt::format("{}-{}-{}.{}", facts.st_ino, facts.st_size,
                                     facts.st_ctim.tv_sec, facts.st_ctim.tv_nsec);
+        if (omits_passphrases() &&
+            (path.stem() == "passphrase" || std::ranges::count(named_passphrases_, path) > 0)) {
+            saved_.passphrases.push_back(path);
+            return {};
+        }
         note_settings(path);
         return add_file(std::move(entry), *file);
     }
 
+    // A passphrase with an unusual name may have been copied before the settings that name it.
+    Status remove_named_passphrases() {
+        auto& entries = saved_.contents.entries;
+        for (const fs::path& path : named_passphrases_) {
+            const auto entry = std::ranges::find(entries, path.string(), &Entry::path);
+            if (entry != entries.end() && S_ISREG(entry->mode)) {
+                std::error_code error;
+                fs::remove(saved_.contents.copy_of(*entry), error);
+                SANQUAN_TRY(check_io(path, error));
+                saved_.passphrases.push_back(path);
+                --saved_.files;
+                entries.erase(entry);
+            }
+        }
+        return {};
+    }
+
   private:
+    [[nodiscard]] bool omits_passphrases() const {
+        return options_.omits_plain_passphrases && options_.recipients.empty();
+    }
+
     Status add_folder(const Entry& entry, const fs::path& handle) {
         std::vector<std::string> names;
         std::error_code error;
@@ -86,7 +131,10 @@ class Copier {
              one.increment(error)) {
             names.push_back(one->path().filename());
         }
-        SANQUAN_TRY(check_io(entry.path, error));
+        if (error) {
+            saved_.unreadable.emplace_back(entry.path);
+            return {};
+        }
         if (is_ledger_folder(names)) {
             saved_.ledgers.emplace_back(entry.path);
             return {};
@@ -114,7 +162,8 @@ class Copier {
         fs::create_directories(copy.parent_path(), error);
         SANQUAN_TRY(check_io(copy, error));
         if (!share(entry, copy)) {
-            const Status copied = copy_and_hash(file, copy, entry);
+            const Status copied = options_.recipients.empty() ? copy_and_hash(file, copy, entry)
+                                                              : encrypt(file, copy, entry);
             // One bad sector must not cost the backup of everything else.
             if (!copied && copied.error().code == Code::kCorrupt) {
                 saved_.unreadable.emplace_back(entry.path);
@@ -123,6 +172,10 @@ class Copier {
             }
             SANQUAN_TRY(copied);
             saved_.copied_bytes += entry.size;
+            if (is_damaged_edition(entry, file)) {
+                saved_.contents.faults.push_back({entry.path, kDamagedSource});
+                entry.version.clear();  // so that the next backup checks it again
+            }
         }
         ++saved_.files;
         saved_.bytes += entry.size;
@@ -131,20 +184,47 @@ class Copier {
         return {};
     }
 
+    // SECURITY: the checksum is that of the encrypted copy. One of the plain text would confirm a guess at it.
+    Status encrypt(const OpenFile& file, const fs::path& copy, Entry& entry) const {
+        if (const Status encrypted = encrypt_file(options_.recipients, file, copy); !encrypted) {
+            SANQUAN_TRY(
+                copy_and_hash(file, {}, entry));  // tells an unreadable source from a full disk
+            SANQUAN_TRY(encrypted);
+        }
+        SANQUAN_TRY_ASSIGN(const auto written, OpenFile::open(copy, O_RDONLY));
+        Entry whole = entry;
+        std::error_code error;
+        whole.size = fs::file_size(copy, error);
+        SANQUAN_TRY(check_io(copy, error));
+        SANQUAN_TRY(copy_and_hash(written, {}, whole));
+        entry.content = whole.content;
+        entry.encrypted_size = whole.size;
+        return {};
+    }
+
     // The earlier copy is read first. Otherwise its damage would pass into every later backup.
     bool share(Entry& entry, const fs::path& copy) const {
         const auto old = std::ranges::lower_bound(previous_.entries, entry.path, {}, &Entry::path);
         if (old == previous_.entries.end() || old->path != entry.path ||
-            old->version != entry.version || old->size != entry.size || !previous_.is_sound(*old)) {
+            previous_.recipients != options_.recipients || old->version != entry.version ||
+            old->size != entry.size || !previous_.is_sound(*old)) {
             return false;
         }
         entry.content = old->content;
+        entry.encrypted_size = old->encrypted_size;
         std::error_code error;
         fs::create_hard_link(previous_.copy_of(*old), copy, error);
         return !error;
     }
 
     void note_settings(const fs::path& file) {
+        if (omits_passphrases() && file.extension() == ".toml") {
+            for (const char* key : {"passphrase_file", "keys.passphrase_file"}) {
+                if (const std::string name = load_setting(file, key); !name.empty()) {
+                    named_passphrases_.push_back(real_path(file.parent_path() / name));
+                }
+            }
+        }
         if (file.filename() == "client.toml") {
             for (const fs::path& place : load_profile_roots(file).value_or(Paths())) {
                 note_place(place);
@@ -175,17 +255,24 @@ class Copier {
     const BackupOptions& options_;
     Saved& saved_;
     Progress progress_;
-    Contents previous_;
+    const Contents& previous_;
+    Paths named_passphrases_;
     std::map<uid_t, std::string> users_;
 };
 
 // A root that is a link, as systemd makes them, stands for both itself and its target.
-Result<Paths> resolve_roots(const Language& language, const BackupOptions& options) {
+Result<Paths> resolve_roots(const Language& language, const BackupOptions& options,
+                            std::vector<Fault>& faults) {
     Paths all;
     for (const fs::path& given : options.roots) {
         std::error_code error;
-        all.push_back(fs::canonical(given, error));
-        SANQUAN_TRY(check_io(given, error));
+        if (!fs::exists(given, error) && !error) {
+            if (!is_within(real_path(given), options.without)) {
+                faults.push_back({real_path(given), kMissingSource});
+            }
+            continue;
+        }
+        all.push_back(real_path(given));
         if (is_within(all.back(), {options.to})) {
             return fail(Code::kBadRequest,
                         language.say("--to holds {0}; give the backups a folder of their own",
@@ -227,21 +314,42 @@ Status remove_old_backups(const BackupOptions& options, Saved& saved) {
     return {};
 }
 
+Paths expected_sources(const BackupOptions& options, const Contents& previous) {
+    Paths sources;
+    if (options.has_services) {
+        sources = previous.roots;
+        for (const Fault& fault : previous.faults) {
+            sources.push_back(fault.path);
+        }
+        std::erase_if(sources, [](const fs::path& path) {
+            std::error_code ignored;
+            return !path.filename().string().starts_with("sanquan") || fs::exists(path, ignored);
+        });
+    }
+    for (const fs::path& root : options.roots) {
+        sources.push_back(real_path(root));
+    }
+    return sources;
+}
+
 Status fill_backup(const Session& session, const BackupOptions& options, Saved& saved) {
     Contents& contents = saved.contents;
     SANQUAN_TRY(make_private_folder(contents.folder));
-    Copier copier(session, options, saved);
+    const Contents previous = load_previous(options.to, contents.roots);
+    Copier copier(session, options, previous, saved);
     for (const fs::path& root : contents.roots) {
         SANQUAN_TRY(copier.add(root, root));
     }
+    SANQUAN_TRY(copier.remove_named_passphrases());
     if (saved.files == 0) {
         return fail(Code::kBadRequest,
                     session.say("found no file to back up; name a profile, or folders with --also",
                                 "没有可备份的文件；请指定配置目录，或用 --also 指定目录"));
     }
-    for (const Paths& more : {saved.outside, saved.unreadable}) {
+    for (const Paths& more : {saved.outside, saved.unreadable, saved.passphrases}) {
         contents.left_out.insert(contents.left_out.end(), more.begin(), more.end());
     }
+    compare_with_previous(previous, expected_sources(options, previous), contents);
     SANQUAN_TRY(save_contents(contents));
     return sync_disk_of(contents.folder);
 }
@@ -284,7 +392,9 @@ Result<Saved> save_backup(const Session& session, BackupOptions options, TimeMs 
     std::ranges::transform(options.without, options.without.begin(), real_path);
     const fs::path unfinished = options.to / ".unfinished";
     Saved saved{{unfinished, now}};
-    SANQUAN_TRY_ASSIGN(saved.contents.roots, resolve_roots(session, options));
+    SANQUAN_TRY_ASSIGN(saved.contents.roots,
+                       resolve_roots(session, options, saved.contents.faults));
+    saved.contents.recipients = options.recipients;
     std::error_code error;
     fs::create_directories(options.to, error);
     SANQUAN_TRY(check_io(options.to, error));
@@ -301,7 +411,7 @@ Result<Saved> save_backup(const Session& session, BackupOptions options, TimeMs 
     fs::rename(unfinished, saved.contents.folder, error);
     SANQUAN_TRY(check_io(saved.contents.folder, error));
     sync_folder_of(saved.contents.folder);
-    if (options.keep != 0 && saved.unreadable.empty()) {
+    if (options.keep != 0 && saved.is_complete()) {
         SANQUAN_TRY(remove_old_backups(options, saved));
     }
     return saved;

@@ -17,6 +17,10 @@ struct BackupOptions {
     fs::path to;
     Paths without = {};
     std::uint32_t keep = 0;  // 0: all
+    Recipients recipients = {};
+    bool omits_plain_passphrases = false;
+    bool has_services =
+        false;  // their roots were searched for, so one that has vanished is not among them
 };
 
 struct Saved {
@@ -28,6 +32,9 @@ struct Saved {
     Paths outside = {};              // links and settings lead there, but no root holds it
     Paths unreadable = {};
     Paths removed = {};
+    Paths passphrases = {};  // that were left out
+
+    [[nodiscard]] bool is_complete() const { return unreadable.empty() && contents.faults.empty(); }
 };
 
 // The folders and settings of the packaged services, on the machine whose root is `system`. kIo.

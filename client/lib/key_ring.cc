@@ -4,6 +4,7 @@
 #include <system_error>
 
 #include "client/lib/key_source.h"
+#include "client/lib/passphrase.h"
 #include "ledger/base/limits.h"
 #include "ledger/crypto/digest.h"
 #include "ledger/crypto/key_address.h"
@@ -27,6 +28,11 @@ bool is_file_name(const std::string& id) {
            });
 }
 
+Result<SigningKey> load_asking(const fs::path& file, const fs::path& passphrase_file) {
+    SANQUAN_TRY_ASSIGN(const auto secret, obtain_passphrase(file, passphrase_file));
+    return load_key(file.string(), secret);
+}
+
 }  // namespace
 
 KeyRing::KeyRing(fs::path keys_dir, fs::path passphrase_file)
@@ -47,7 +53,9 @@ Result<std::vector<const SigningKey*>> KeyRing::keys_of(const std::string& organ
     for (std::size_t number = 1; keys_are_new && number <= kKeysPerOrganisationMax; ++number) {
         const auto file = file_of(organisation, number);
         if (fs::exists(file, ignored)) {  // that of a revoked key may be gone
-            SANQUAN_TRY_ASSIGN(auto key, open_key(file.string(), passphrase_file_.string()));
+            SANQUAN_TRY_ASSIGN(auto key, lacks_passphrase(file, passphrase_file_)
+                                             ? load_asking(file, passphrase_file_)
+                                             : open_key(file.string(), passphrase_file_.string()));
             keys.push_back(std::move(key));
         }
     }
@@ -73,8 +81,7 @@ Result<SigningKey> KeyRing::derived(const std::string& organisation) {
                                                  organisation + "`");
         }
         // A wallet is never in a device, because the keys that it derives would not be.
-        SANQUAN_TRY_ASSIGN(const auto secret, load_passphrase(passphrase_file_.string()));
-        SANQUAN_TRY_ASSIGN(wallet_, load_key(file.string(), secret));
+        SANQUAN_TRY_ASSIGN(wallet_, load_asking(file, passphrase_file_));
     }
     // Deterministic and secret: only the holder of the wallet key can make this signature (RFC
     // 8032, 5.1.6).
@@ -102,6 +109,19 @@ Status KeyRing::keep(const fs::path& file, const SigningKey& key) {
     fs::create_directories(keys_dir_, error);
     if (error) {
         return fail(Code::kIo, "cannot create " + keys_dir_.string() + ": " + error.message());
+    }
+    // A new passphrase file would not open the keys that are here already.
+    for (fs::directory_iterator other(keys_dir_, error), end; !error && other != end;
+         other.increment(error)) {
+        if (other->path().extension() != kSuffix ||
+            !lacks_passphrase(other->path(), passphrase_file_)) {
+            continue;
+        }
+        if (key.device()) {
+            return save_key_address(file.string(), key);
+        }
+        SANQUAN_TRY_ASSIGN(const auto secret, obtain_passphrase(other->path(), passphrase_file_));
+        return save_key(file.string(), key, secret);
     }
     return keep_key(file, key, passphrase_file_);
 }

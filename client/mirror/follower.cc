@@ -11,6 +11,7 @@
 #include "client/lib/lost_history.h"
 #include "client/mirror/feed.h"
 #include "client/mirror/store.h"
+#include "client/support/job_success.h"
 #include "client/support/reader.h"
 #include "client/support/visible.h"
 #include "client/support/wait_notice.h"
@@ -127,6 +128,7 @@ class Follower {
             SANQUAN_TRY(store.flush());
             SANQUAN_TRY(refresh_deals(feed, store));
             SANQUAN_TRY(store.member().empty() ? refresh_reports(store) : Status());
+            record_job_success();
             tell(store, head,
                  std::exchange(was_level, true) ? kMirrorLineEvery : std::chrono::seconds(0));
             if (settings_.once) {

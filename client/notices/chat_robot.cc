@@ -104,10 +104,13 @@ Result<WebhookAnswer> post_to_webhook(Curl& curl, const CurlRequest& request) {
     answer.status = *status;
     boost::json::error_code error;
     const auto document = boost::json::parse(answer.body, error);
-    if (const auto* code = document.find_pointer("/errcode", error);
+    // Feishu and Lark refuse with HTTP 200 and a `code`, which other receivers also send on success.
+    const bool is_feishu = request.url.find("/open-apis/bot/") != std::string::npos;
+    if (const auto* code = document.find_pointer(is_feishu ? "/code" : "/errcode", error);
         code != nullptr && code->is_int64()) {
         answer.robot_code = code->get_int64();
-        answer.robot_message = visible(member_text(document.get_object(), "errmsg"));
+        answer.robot_message =
+            visible(member_text(document.get_object(), is_feishu ? "msg" : "errmsg"));
     }
     return answer;
 }

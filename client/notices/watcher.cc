@@ -11,6 +11,7 @@
 #include "client/notices/held_mail.h"
 #include "client/notices/restored_ledger.h"
 #include "client/support/directory.h"
+#include "client/support/job_success.h"
 #include "client/support/reader.h"
 #include "client/support/shell_word.h"
 #include "client/support/visible.h"
@@ -56,6 +57,9 @@ class Watcher {
             const auto has_more = poll_ledger(session_, *ledger_, flags_, early_warnings_, state_);
             SANQUAN_TRY(deliver_outbox());
             failures = has_more ? 0 : failures + 1;
+            if (has_more && state_.held_mail.empty()) {
+                record_job_success();
+            }
             if (!has_more && (!is_temporary(has_more.error()) || is_last_attempt(failures))) {
                 return tl::unexpected(has_more.error());
             }

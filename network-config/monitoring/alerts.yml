@@ -155,11 +155,12 @@ groups:
         labels: {severity: warning}
         annotations: {summary: "{{ $labels.instance }} cannot deliver an asset that is on sale"}
       - alert: SanquanStockUnchecked
-        expr: time() - (sanquan_serve_stock_checked_timestamp_seconds != 0) > 30 * 86400
-        for: 1m
+        # The timestamp is 0 after each start, until the whole stock has been read.
+        expr: time() - max_over_time(sanquan_serve_stock_checked_timestamp_seconds[30d]) > 30 * 86400 and sanquan_serve_stock_checked_timestamp_seconds
+        for: 1d
         labels: {severity: warning}
         annotations: {summary: "{{ $labels.instance }} has not read its whole stock for 30 days"}
-  # This needs Prometheus's node exporter on each machine, with its collector for systemd.
+  # This needs Prometheus's node exporter on each machine, with its collectors for systemd and for text files.
   - name: sanquan-jobs
     rules:
       - alert: SanquanJobFailed
@@ -167,3 +168,10 @@ groups:
         for: 5m
         labels: {severity: warning}
         annotations: {summary: "{{ $labels.name }} failed on {{ $labels.instance }}; run journalctl -u {{ $labels.name }} there"}
+      - alert: SanquanJobOverdue
+        expr: >
+          time() - sanquan_job_last_success_timestamp_seconds > sanquan_job_max_age_seconds
+          or (node_systemd_unit_state{name="sanquan-jobs.timer", state="active"} unless on (instance) sanquan_job_max_age_seconds)
+        for: 15m
+        labels: {severity: warning}
+        annotations: {summary: "{{ $labels.name }} has no recent success on {{ $labels.instance }}; run sanquan doctor there"}

@@ -15,7 +15,8 @@ install(FILES completion.bash DESTINATION share/bash-completion/completions RENA
 install(FILES ../node.example.toml DESTINATION share/doc/sanquan-node/examples COMPONENT node)
 # Only the packages and the tarball get the units, which need a known path, and for a node a user.
 install(FILES sanquan-serve@.service sanquan-portal.service sanquan-mirror.service sanquan-watch.service
-              sanquan-backup.service sanquan-backup.timer DESTINATION lib/systemd/system COMPONENT programs EXCLUDE_FROM_ALL)
+              sanquan-backup.service sanquan-backup.timer sanquan-jobs.service sanquan-jobs.timer
+        DESTINATION lib/systemd/system COMPONENT programs EXCLUDE_FROM_ALL)
 install(PROGRAMS serve/sanquan-serve-generator DESTINATION lib/systemd/system-generators COMPONENT programs EXCLUDE_FROM_ALL)
 install(PROGRAMS serve/own-folder hand-over back-up DESTINATION lib/sanquan COMPONENT programs EXCLUDE_FROM_ALL)
 install(FILES sanquan-node@.service sanquan-node-backup@.service sanquan-node-backup@.timer

@@ -8,7 +8,7 @@ from release import HERE, Release, normalise, run
 
 CONTROL = {
     "sanquan": {
-        "Recommends": "ca-certificates, jq",
+        "Recommends": "age, ca-certificates, jq",
         # For the example scripts, and for rehearsing with keys in a token.
         "Suggests": "python3, openssl, softhsm2, opensc",
         "Description": "The command line, the web console, the manual and the bundled libraries.",

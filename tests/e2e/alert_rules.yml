@@ -326,11 +326,13 @@ tests:
             exp_annotations: {summary: "a cannot deliver an asset that is on sale"}
   - interval: 1m
     input_series:
-      - {series: 'sanquan_serve_stock_checked_timestamp_seconds{job="services-sanquan",instance="a"}', values: 0+0x20 -3000000+0x20}
+      - {series: 'sanquan_serve_stock_checked_timestamp_seconds{job="services-sanquan",instance="a"}', values: -3000000+0x1500}
+      # The test's clock begins at 0, so -3000000 stands for "never". This one has read its stock, and was then restarted.
+      - {series: 'sanquan_serve_stock_checked_timestamp_seconds{job="services-sanquan",instance="b"}', values: 1 -3000000+0x1500}
     alert_rule_test:
       - {alertname: SanquanStockUnchecked, eval_time: 20m, exp_alerts: []}
       - alertname: SanquanStockUnchecked
-        eval_time: 30m
+        eval_time: 25h
         exp_alerts:
           - exp_labels: {job: services-sanquan, severity: warning, instance: a}
             exp_annotations: {summary: "a has not read its whole stock for 30 days"}
@@ -346,3 +348,20 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, instance: a, name: sanquan-node-backup@one.service, state: failed}
             exp_annotations: {summary: "sanquan-node-backup@one.service failed on a; run journalctl -u sanquan-node-backup@one.service there"}
+  - interval: 1m
+    input_series:
+      - {series: 'sanquan_job_last_success_timestamp_seconds{instance="a",name="sanquan-mirror"}', values: 0+0x90}
+      - {series: 'sanquan_job_max_age_seconds{instance="a",name="sanquan-mirror"}', values: 3600+0x90}
+      - {series: 'sanquan_job_last_success_timestamp_seconds{instance="a",name="sanquan-watch"}', values: 0+60x90}
+      - {series: 'sanquan_job_max_age_seconds{instance="a",name="sanquan-watch"}', values: 3600+0x90}
+      - {series: 'node_systemd_unit_state{instance="a",name="sanquan-jobs.timer",state="active"}', values: 1+0x90}
+      - {series: 'node_systemd_unit_state{instance="b",name="sanquan-jobs.timer",state="active"}', values: 1+0x90}
+    alert_rule_test:
+      - {alertname: SanquanJobOverdue, eval_time: 10m, exp_alerts: []}
+      - alertname: SanquanJobOverdue
+        eval_time: 80m
+        exp_alerts:
+          - exp_labels: {severity: warning, instance: a, name: sanquan-mirror}
+            exp_annotations: {summary: "sanquan-mirror has no recent success on a; run sanquan doctor there"}
+          - exp_labels: {severity: warning, instance: b, name: sanquan-jobs.timer, state: active}
+            exp_annotations: {summary: "sanquan-jobs.timer has no recent success on b; run sanquan doctor there"}

@@ -171,7 +171,7 @@ def check_scrape(network, port):
         expression = panel["targets"][0]["expr"].replace("$job", "sanquan")
         if "services-" not in expression:  # tests/install/first_sale.py finds those at a real portal and host
             wait_for(f"{expression} has data", lambda expression=expression: query(expression))
-    named = set(re.findall(r"sanquan_(?!serve_|portal_)\w+", (MONITORING / "alerts.yml").read_text()))
+    named = set(re.findall(r"sanquan_(?!serve_|portal_|job_)\w+", (MONITORING / "alerts.yml").read_text()))
     named -= {"sanquan_validator_evidence_total"}
     for expression in (*named, "sum(sanquan_submit_seconds_count) >= 4", 'sanquan_refusals_total{stage="rule"} == 1',
                        "sanquan_certificate_end_seconds - time() > 9 * 365 * 86400"):

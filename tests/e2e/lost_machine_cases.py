@@ -1,6 +1,8 @@
-"""An exchange loses its host and its portal. `restore` brings back an older backup, and its advice mends the rest."""
+"""An exchange loses its host and its portal. `restore` brings back an older, encrypted backup, and its advice mends the rest."""
 
 import json
+import os
+import pty
 import re
 import shlex
 import shutil
@@ -20,6 +22,44 @@ def administer(trade: Trade, *words: str | Path, code: int | None = 0) -> str:
     done = subprocess.run([trade.program, *words], cwd=trade.network.directory, capture_output=True, text=True, timeout=300, check=False)
     expect(f"{words} exits with {code}: {done.stdout}{done.stderr}", code in (None, done.returncode))
     return done.stdout
+
+
+def make_backup_key(file: Path) -> str:
+    subprocess.run(["age-keygen", "-o", file], capture_output=True, check=True)
+    return subprocess.check_output(["age-keygen", "-y", file], text=True).strip()
+
+
+def check_encryption(trade: Trade) -> None:
+    top = trade.network.directory
+    copies = [file for file in top.glob("backups/*/files/**/*") if file.is_file()]
+    expect("every copy is encrypted", copies and all(file.read_bytes().startswith(b"age-encryption.org/v1") for file in copies))
+    administer(trade, "restore", "backups", "--check")
+    make_backup_key(top / "other.key")
+    for key in ((), ("--identity", "other.key")):
+        administer(trade, "restore", "backups", *key, code=2)
+    expect("nothing comes back without the key", not (top / HOST).exists())
+
+
+def type_passphrase(trade: Trade, passphrase: bytes, *words: str) -> int:
+    ours, theirs = pty.openpty()
+    try:
+        os.write(ours, passphrase)
+        return subprocess.run([trade.program, "--profile", trade.home(BUYER), *words], stdin=theirs, stdout=subprocess.DEVNULL,
+                              stderr=theirs, start_new_session=True, timeout=120, check=False).returncode
+    finally:
+        os.close(ours)
+        os.close(theirs)
+
+
+def keep_passphrase_apart(trade: Trade) -> None:
+    file = trade.home(BUYER) / "keys/passphrase"
+    passphrase = file.read_bytes()
+    file.unlink()
+    reading = ("waiting", "--as", BUYER)
+    expect("a script is not asked", "at a terminal" in trade.run(BUYER, "waiting", code=1).stderr)
+    expect("a wrong answer opens nothing", type_passphrase(trade, b"not the passphrase\n", *reading) != 0)
+    for words in (reading, ("key", "new", trade.id_of(BUYER))):
+        expect(f"one answer serves {words}", type_passphrase(trade, passphrase, *words) == 0 and not file.exists())
 
 
 def follow_link(portal: Portal, mail: MailServer, alias: str, action: str) -> None:
@@ -52,6 +92,7 @@ def lose_and_restore(trade: Trade, mail: MailServer) -> None:
     with running_portal(trade, settings) as portal:
         portal.signed(early, APPLICATIONS, first)
         subscribe(trade, portal, mail, SELLER)
+        (trade.home(HOST) / "backup-recipients").write_text(make_backup_key(trade.network.directory / "backup.key"))
         administer(trade, "backup", "--profile", HOST, "--also", "portal", "--to", "backups")
         portal.signed(office, f"{APPLICATIONS}/{early.key_id}/close", {"reason": "Unreadable"})
         portal.signed(late, APPLICATIONS, second)
@@ -60,11 +101,14 @@ def lose_and_restore(trade: Trade, mail: MailServer) -> None:
         for name in ("e2.csv", "e3.csv"):
             trade.run(SELLER, "publish", asset, name)
     host.kill()
-    administer(trade, "restore", "backups", code=2)
+    expect("the dead host is named", "does not answer at its published" in administer(trade, "doctor", "--profile", HOST, code=1))
+    restore = ("restore", "backups", "--identity", "backup.key")
+    administer(trade, *restore, code=2)
     for alias in (HOST, "portal"):
         shutil.rmtree(trade.home(alias))
+    check_encryption(trade)
 
-    losses = {loss["kind"]: loss for loss in json.loads(administer(trade, "--json", "restore", "backups"))["losses"]}
+    losses = {loss["kind"]: loss for loss in json.loads(administer(trade, "--json", *restore))["losses"]}
     expect(f"each has a block: {losses}", all(losses[kind]["last_block"] < losses[kind]["ledger_block"] for kind in ("host", "portal")))
     expect(f"the lost subscriber is named: {losses}", losses["portal"]["tell"] == [trade.id_of(BUYER)])
     expect("in Chinese too", f"请通知 {trade.id_of(BUYER)}" in administer(trade, "--lang", "zh", "restore", "backups", "--report"))
@@ -93,6 +137,7 @@ def restored_exchange(bin_dir: Path) -> None:
         for more in ((), ("--also", "server")):
             said = administer(trade, "backup", "--profile", "office", "--to", "later", *more)
             expect(f"a backup says when it lacks the host: {said}", ("that you host" in said) == (not more))
+        keep_passphrase_apart(trade)
 
 
 CASES = [restored_exchange]

@@ -140,12 +140,15 @@ def check_mailboxes(company: Company, server: MailServer) -> None:
 
 
 def check_robot_refusals(company: Company) -> None:
-    robot, secret = Robot(310_000, 90_030), company.folder / "long.secret"
+    robot, secret = Robot(310_000, 90_030, 0, 19_002, 200), company.folder / "long.secret"
     secret.write_text("SEC" * 8)
     with robot.running():
         for form, code, said in (("json", 1, "--format dingtalk"), ("dingtalk", 1, "allowance"), ("dingtalk", 0, "as asked")):
             done = company.watch("--test", "--webhook", f"http://{robot.address}/", "--secret-file", secret, "--format", form)
             expect(f"it says {said}: {done}", done.returncode == code and said in done.stdout + done.stderr)
+        for path, code in (("open-apis/bot/v2/hook/x", 1), ("hook", 0)):
+            done = company.watch("--test", "--webhook", f"http://{robot.address}/{path}", "--secret-file", secret)
+            expect(f"only Feishu's `code` is a refusal: {done}", done.returncode == code)
 
 
 def check_complaint(company: Company, server: MailServer) -> None:

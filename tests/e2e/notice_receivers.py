@@ -133,4 +133,5 @@ class RobotRequest(http.server.BaseHTTPRequestHandler):
         self.server.posts.append(Post(time.monotonic(), query, message["text"]["content"] if "msgtype" in message else ""))
         self.send_response_only(200)
         self.end_headers()
-        self.wfile.write(json.dumps({"errcode": next(self.server.errors, 0), "errmsg": "as asked"}).encode())
+        code, text = ("code", "msg") if "/hook" in self.path else ("errcode", "errmsg")
+        self.wfile.write(json.dumps({code: next(self.server.errors, 0), text: "as asked"}).encode())

@@ -207,6 +207,7 @@ SERVICE_MISTAKES = [
     ('["192.0.2.10"]', "[]", "list 1 to 16"),
     ("files.example.org:8443", "files.example.org", "HOST:PORT"),
     ("files.example.org:8443", "exchange.example.org:20000", "a node uses it"),
+    ('["age1', '["AGE-SECRET-KEY-1', "public key"),
     ('"10GB"', '"plenty"', "a size"),
     ("email =", "mail =", "use one of"),
     ("[host]", "[[host]]", "one table"),
@@ -216,7 +217,7 @@ SERVICE_MISTAKES = [
 
 def plan_with_services(bin_dir):
     """A wrong portal or host is refused with its line, nodes learn of the portal, and advice names the plan's offices."""
-    example = block("operate/go-live.md", "1. Write the plan", "toml")
+    example = block("operate/go-live.md", "1. Write the plan", "toml").replace("age1...", "age1" + "q" * 58)
     with terminal(bin_dir) as (root, run):
         for right, wrong, remedy in SERVICE_MISTAKES:
             (root / "plan.toml").write_text(example.replace(right, wrong, 1))

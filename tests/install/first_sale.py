@@ -54,6 +54,8 @@ def found():
     plan = block(PAGE, "1. Write the plan", "toml").replace("192.0.2.10", "127.0.0.1")
     for number, name in enumerate(("files", "office", "audit", "exchange", "bank"), 1):
         plan = plan.replace(f"{name}.example.org", f"127.0.0.{number}")
+    run(block(PAGE, "1. Write the plan"), ".")
+    plan = plan.replace("age1...", run("age-keygen -y backup.key", ".").strip())
     for party in (*FOUNDERS, "weather", "ferry"):
         (HOME / party).mkdir()
         (HOME / party / "plan.toml").write_text(plan)
@@ -61,7 +63,7 @@ def found():
     follow(keys)
     run("mkdir parts; cp ../*/mine/*.part.json parts")
     join = join.replace("DIGEST", re.search("[0-9a-f]{64}", follow(assemble))[0])
-    run("for party in ../*; do test -e $party/shared || cp -r shared $party; done")
+    run("for party in ../*/; do test -e $party/shared || cp -r shared $party; done")
     # The exchange comes first, and must wait. The others share its machine here, so they take turns.
     [exchange] = type_line(join.replace("each founder", "exchange"))
     wait_for("the exchange's node runs", Path("/etc/sanquan/backup-folders").exists, 60)
@@ -115,7 +117,8 @@ def check_further_units():
     old = "/var/backups/sanquan-nodes/archive-1/20200101T000000Z"
     run(f"""systemctl is-active sanquan-node-backup@archive-1.timer
         systemctl start sanquan-backup sanquan-node-backup@archive-1
-        grep -rl Monday,12 /var/backups/sanquan
+        test -z "$(grep -rlF -e Monday,12 -f mine/keys/passphrase /var/backups/sanquan)"
+        sanquan restore /var/backups/sanquan --identity ../backup.key --to /tmp/trial; grep -rl Monday,12 /tmp/trial
         find /var/backups/sanquan -name 915101000000000351.pem | grep .
         install -d -o sanquan {old}; sleep 1
         systemctl start sanquan-node-backup@archive-1
@@ -126,18 +129,37 @@ def check_further_units():
     wait_for("the payment is reported", Path("/var/lib/sanquan-watch/events").exists, 60)
 
 
+def check_jobs() -> None:
+    def problems() -> set[str]:
+        findings = json.loads(run("sanquan doctor --json --profile /var/lib/sanquan || true"))["findings"]
+        return {one["subject"] for one in findings if one["serious"] and one["subject"].startswith("sanquan-")}
+
+    wait_for("watch records its success", Path("/var/cache/sanquan-watch/last-success").exists, 60)
+    exporter = "/var/lib/prometheus/node-exporter"
+    page = run(f"systemctl is-active sanquan-jobs.timer; mkdir -p {exporter}; systemctl start sanquan-jobs; cat {exporter}/sanquan.prom")
+    assert re.findall(r'timestamp_seconds{name="sanquan-(.*)"} [1-9]', page) == ["backup", "node-backup@archive-1", "watch", "jobs"], page
+    for name in re.findall(r"sanquan_job_\w+", (DOCS.parent / "network-config/monitoring/alerts.yml").read_text()):
+        assert name + "{" in page, name
+    # The records have the kernel's time, which has not skipped the notice.
+    run("touch -d tomorrow /var/cache/sanquan-*backup*/last-success; systemctl disable --now sanquan-watch")
+    assert not problems()
+    run("systemctl stop sanquan-portal; systemctl disable --now sanquan-backup.timer; rm /var/cache/sanquan-backup/last-success")
+    assert problems() == {"sanquan-portal.service", "sanquan-backup.timer", "sanquan-backup"}
+
+
 def lose_the_exchange(join):
     """Its folders come back from the backup before the sale, one by one because the other founders share the machine."""
     lost = ["/var/lib/private/sanquan-serve", "/var/lib/private/sanquan-portal", "/etc/default/sanquan-serve@exchange"]
     run(f"""systemctl disable --now sanquan-serve@exchange sanquan-portal
         rm -r /var/lib/sanquan-serve /var/lib/sanquan-portal {" ".join(lost)}
         {join} 2>&1 | grep 'sanquan restore'
-        rm -r mine""")
+        rm -r mine shared plan.toml""")
     node = "/var/lib/sanquan/nodes/exchange-1"
     run(f"systemctl disable --now sanquan-node@exchange-1; rm -r {node}")
-    for path in (HOME / "exchange/mine", node, *lost):
-        run(f"sanquan restore {min(Path('/var/backups/sanquan').glob('2*'))} --only {path}")
-    run(f"env -C / setpriv --reuid sanquan sanquan-node init --after-loss --config {node}/node.toml\n{join}")
+    restore = f"sanquan --json restore {min(Path('/var/backups/sanquan').glob('2*'))} --identity ../backup.key --only"
+    losses = [loss for path in (node, HOME / "exchange/mine", *lost) for loss in json.loads(run(f"{restore} {path}"))["losses"]]
+    prepare, install = (loss["next"][0] for loss in losses if loss["kind"] in ("node", "services"))
+    run(f"{prepare}\n{install}")
     wait_for("the seller is told", lambda: "Daily rainfall" in run("sleep 1; sanquan waiting --as weather", "weather"), 60)
     advice, asset = re.search(r"(sanquan .* (510100\w+) .*)", run("sanquan waiting --as weather", "weather")).groups()
     run(advice.replace("FILE", "rain.csv"), "weather")
@@ -152,4 +174,5 @@ run("systemctl start sanquan-backup")
 trade()
 check_services(joining)
 check_further_units()
+check_jobs()
 lose_the_exchange(joining)

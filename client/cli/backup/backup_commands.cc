@@ -7,6 +7,8 @@
 #include "client/backup/losses.h"
 #include "client/backup/saving.h"
 #include "client/cli/backup/commands.h"
+#include "client/support/job_success.h"
+#include "client/support/shell_word.h"
 #include "client/support/time_source.h"
 #include "client/support/visible.h"
 
@@ -15,13 +17,14 @@ namespace {
 
 struct BackupFlags {
     backup::BackupOptions options;
-    bool services = false;
+    std::vector<std::string> encrypt_to;
 };
 
 struct RestoreFlags {
     std::filesystem::path from;
     std::filesystem::path only;
     std::filesystem::path to;
+    std::filesystem::path identity;
     bool checks = false;
     bool reports = false;
 };
@@ -63,10 +66,80 @@ bool lacks_prepared_host(const backup::Contents& contents) {
     return !std::ranges::includes(saved, prepared);
 }
 
+void list_source_faults(const Context& context, const backup::Contents& contents,
+                        BackupOutput& out) {
+    boost::json::array& all = out.json["faults"].emplace_array();
+    for (const backup::Fault& fault : contents.faults) {
+        const std::string path = visible(fault.path.string());
+        const std::string good =
+            fault.last_good.empty()
+                ? ""
+                : visible((backup::real_path(contents.folder).parent_path() / fault.last_good)
+                              .string());
+        all.emplace_back(boost::json::object{
+            {"path", path}, {"kind", visible(fault.kind)}, {"last_good", good}});
+        out.text +=
+            fault.kind == backup::kMissingSource
+                ? context.say("INCOMPLETE: {0} was missing.\n", "备份不完整：{0} 不存在。\n", path)
+            : fault.kind == backup::kEmptiedSource
+                ? context.say("INCOMPLETE: {0} had been emptied.\n", "备份不完整：{0} 已被清空。\n",
+                              path)
+                : context.say("INCOMPLETE: {0} was damaged.\n", "备份不完整：{0} 已损坏。\n", path);
+        if (!good.empty()) {
+            out.text += context.say(
+                "  Remove any bad file, and restore the last good copy: sanquan restore {0} --only "
+                "{1}{2}\n",
+                "  如有损坏的文件请先移走，再恢复最后一份完好的副本：sanquan restore {0} --only "
+                "{1}{2}\n",
+                shell_word(good), shell_word(path),
+                contents.recipients.empty() ? "" : " --identity FILE");
+        }
+    }
+}
+
+void list_backup_gaps(const Context& context, const backup::Saved& saved, BackupOutput& out) {
+    out.list(
+        "passphrases", saved.passphrases,
+        context.say(
+            "Not included, because the backup is not encrypted. The saved keys are useless without "
+            "these, so keep copies in your safe:",
+            "备份未加密，因此未包含以下口令。缺少口令将无法使用备份中的密钥，请另行妥善保管："));
+    out.list("unreadable", saved.unreadable,
+             context.say("The backup is INCOMPLETE. Check the disk and your right to read these:",
+                         "备份不完整。以下内容无法读取，请检查磁盘和读取权限："));
+    list_source_faults(context, saved.contents, out);
+    if (!saved.contents.faults.empty()) {
+        out.text += context.say(
+            "The rest is saved, and no older backup was removed. If you meant the change, take the "
+            "path out of --also or /etc/sanquan/backup-folders, or add .kept to the name of the "
+            "last good backup.\n",
+            "其余内容已备份，较早的备份均未删除。如属有意变更，请从 --also 或 "
+            "/etc/sanquan/backup-folders 中去掉该路径，或在最后一份完好备份的名称后加上 .kept。\n");
+    }
+}
+
+Result<backup::Recipients> choose_backup_recipients(const Context& context,
+                                                    const BackupFlags& flags,
+                                                    const backup::Paths& roots) {
+    if (!flags.encrypt_to.empty()) {
+        return backup::load_recipients(context, flags.encrypt_to);
+    }
+    const auto file =
+        (flags.options.has_services ? std::filesystem::path("/etc/sanquan") : roots.front()) /
+        backup::kRecipientsFile;
+    // SECURITY: a list that cannot be read must not lead to a plain backup.
+    if (std::error_code ignored; std::filesystem::symlink_status(file, ignored).type() ==
+                                 std::filesystem::file_type::not_found) {
+        return backup::Recipients();
+    }
+    return backup::load_recipients(context, {file.string()});
+}
+
 Status run_backup(Context& context, BackupFlags flags) {
-    SANQUAN_TRY_ASSIGN(const auto roots, flags.services
+    SANQUAN_TRY_ASSIGN(const auto roots, flags.options.has_services
                                              ? backup::load_service_roots("/")
                                              : backup::load_profile_roots(context.profile_dir));
+    SANQUAN_TRY_ASSIGN(flags.options.recipients, choose_backup_recipients(context, flags, roots));
     flags.options.roots.insert(flags.options.roots.end(), roots.begin(), roots.end());
     SANQUAN_TRY_ASSIGN(const auto saved,
                        backup::save_backup(context, flags.options, machine_time().wall()));
@@ -96,15 +169,25 @@ Status run_backup(Context& context, BackupFlags flags) {
             "未包含为卖方代存的文件。请用 --also 添加 `sanquan serve prepare` "
             "生成的目录，或在其所在的机器上备份。\n");
     }
-    out.list("unreadable", saved.unreadable,
-             context.say("The backup is INCOMPLETE. Check the disk and your right to read these:",
-                         "备份不完整。以下内容无法读取，请检查磁盘和读取权限："));
+    list_backup_gaps(context, saved, out);
     out.list("removed", saved.removed, context.say("Removed older backups:", "已删除较早的备份："));
-    show(context, out.json,
-         out.text + context.say("Copy the backup to another machine. It is not encrypted, so guard "
-                                "it like your keys.\n",
-                                "请将备份复制到另一台机器。备份未加密，请像保管密钥一样保管。\n"));
-    context.exit = saved.unreadable.empty() ? ExitCode::kOk : ExitCode::kFailed;
+    const backup::Recipients& keys = saved.contents.recipients;
+    out.list("encrypted_to", backup::Paths(keys.begin(), keys.end()),
+             context.say(
+                 "Copy the backup to another machine. A restore needs the private key of one of:",
+                 "请将备份复制到另一台机器。恢复时须提供以下任一公钥对应的私钥："));
+    if (keys.empty()) {
+        out.text += context.say(
+            "Copy the backup to another machine. It is not encrypted, so guard it like your keys, "
+            "or use --encrypt-to.\n",
+            "请将备份复制到另一台机器。备份未加密，请像保管密钥一样保管，或使用 --encrypt-to。\n");
+    }
+    show(context, out.json, out.text);
+    if (saved.is_complete()) {
+        record_job_success();
+    } else {
+        context.exit = ExitCode::kFailed;
+    }
     return {};
 }
 
@@ -151,8 +234,10 @@ boost::json::object describe_loss(const Context& context, const backup::Loss& lo
 }
 
 Status run_restore(Context& context, const RestoreFlags& flags) {
-    SANQUAN_TRY_ASSIGN(const auto plan,
-                       backup::plan_restore(context, flags.from, flags.only, flags.to));
+    SANQUAN_TRY_ASSIGN(auto plan, backup::plan_restore(context, flags.from, flags.only, flags.to));
+    if (!flags.identity.empty() || (!flags.checks && !flags.reports)) {
+        SANQUAN_TRY(backup::unlock_backup(context, flags.identity, plan));
+    }
     BackupOutput out = backup_heading(context, plan.contents);
     backup::Paths places;
     for (const auto& root : plan.contents.roots) {
@@ -180,6 +265,7 @@ Status run_restore(Context& context, const RestoreFlags& flags) {
     out.list("left_out", plan.contents.left_out,
              context.say("Not in this backup; bring these back yourself:",
                          "本备份不含以下内容，请另行恢复："));
+    list_source_faults(context, plan.contents, out);
     if (!flags.checks) {
         out.text += context.say(
             "Keys and settings that changed after the backup must come from your safe.\n",
@@ -190,7 +276,8 @@ Status run_restore(Context& context, const RestoreFlags& flags) {
         }
     }
     show(context, out.json, out.text);
-    context.exit = restored.damaged.empty() ? ExitCode::kOk : ExitCode::kRefused;
+    context.exit = restored.damaged.empty() && plan.contents.faults.empty() ? ExitCode::kOk
+                                                                            : ExitCode::kRefused;
     return {};
 }
 
@@ -206,7 +293,7 @@ void add_backup_commands(Subcommand& app, Context& context) {
     save->add_options({
         {"--to", &saving->options.to, "The folder of your backups; each gets a dated folder in it",
          "存放备份的目录；每次备份在其中新建一个以时间命名的目录", mandatory()},
-        {"--services", &saving->services,
+        {"--services", &saving->options.has_services,
          "Instead of the profile, take the folders of all installed services; needs root",
          "备份所有已安装服务的目录，而非当前配置目录；需要 root 权限"},
         {"--also", &saving->options.roots, "Take this folder or file too", "同时备份此目录或文件",
@@ -214,6 +301,14 @@ void add_backup_commands(Subcommand& app, Context& context) {
         {"--without", &saving->options.without,
          "Leave this folder or file out, such as a passphrase", "不备份此目录或文件，如口令文件",
          one_value_each()},
+        {"--encrypt-to", &saving->encrypt_to,
+         "Encrypt to this public key of `age`, or to those in this file (default: the file "
+         "backup-recipients, if any)",
+         "用此 age 公钥或此文件中的公钥加密（默认使用 backup-recipients 文件，如有）",
+         one_value_each()},
+        {"--no-plain-passphrases", &saving->options.omits_plain_passphrases,
+         "Leave the keys' passphrases out, unless the backup is encrypted",
+         "备份未加密时，不备份密钥的口令"},
         {"--keep", &saving->options.keep, "Keep only so many backups of these folders",
          "这些目录的备份只保留最近的几份", from_to(1U, 100'000U)},
     });
@@ -230,6 +325,8 @@ void add_backup_commands(Subcommand& app, Context& context) {
         {"--only", &flags->only, "Only this folder or file, named by its old path",
          "只恢复此目录或文件（填写原路径）"},
         {"--to", &flags->to, "Restore here instead of in the old place", "恢复到此处，而非原位置"},
+        {"--identity", &flags->identity, "The file with the private key of an encrypted backup",
+         "加密备份的私钥文件"},
         {"--check", &flags->checks, "Only compare every file with its checksum",
          "只核对每个文件的校验值"},
         {"--report", &flags->reports, "After a restore, only say again what is missing",

@@ -29,6 +29,7 @@ struct PlannedOrganisation {
     wire::OrganisationKind kind = wire::GOVERNMENT_BODY;
     std::vector<PlannedRole> roles;
     std::string region = {};  // empty: that of the network
+    std::vector<std::string> backup_keys = {};
 };
 
 struct PlannedNode {

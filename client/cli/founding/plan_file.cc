@@ -62,10 +62,11 @@ class PlanReader {
         read_sectors();
         read_added_codes();
         options_.region = region(root_, root_.text("region"));
-        for (const auto& table :
-             root_.tables("organisations", {"alias", "id", "name_zh", "name_en", "kind", "region",
-                                            "roles", "leads", "sectors", "services"})) {
+        for (const auto& table : root_.tables(
+                 "organisations", {"alias", "id", "name_zh", "name_en", "kind", "region", "roles",
+                                   "leads", "sectors", "services", "backup_keys"})) {
             read_organisation(table);
+            plan_.organisations.back().backup_keys = read_backup_keys(table);
         }
         read_quorum();
         read_nodes();
@@ -82,6 +83,17 @@ class PlanReader {
     }
 
   private:
+    // The message does not repeat the value, which may be a private key.
+    static std::vector<std::string> read_backup_keys(const PlanTable& table) {
+        constexpr std::size_t kAgeKeyLettersMin = 62;
+        auto keys = table.texts("backup_keys");
+        for (const std::string& key : keys) {
+            table.require(key.starts_with("age1") && key.size() >= kAgeKeyLettersMin, "backup_keys",
+                          "write the whole public key that age-keygen printed");
+        }
+        return keys;
+    }
+
     static std::string word(const PlanTable& table, const std::string& key) {
         std::string value = table.text(key);
         table.require(value.size() <= 32 && value[0] >= 'a' &&

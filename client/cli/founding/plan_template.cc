@@ -28,7 +28,7 @@ constexpr const char* kPlanLists = R"(
 archive_confirmations = "auto"
 
 # Periods count Monday to Friday. Enter the State Council's dates; proposals add later years.
-holidays = []  # such as ["2027-01-01", "2027-10-01..2027-10-07"]
+holidays = []  # such as ["2027-01-01", "2027-02-05..2027-02-12", "2027-10-01..2027-10-07"]
 workdays = []  # weekend days that are worked, such as ["2027-10-09"]
 
 # Rule parameters that shall differ from their defaults in docs/reference/parameters.md.
@@ -55,6 +55,7 @@ constexpr const char* kPlanOrganisations = R"(]
 #   leads     the sectors whose leading authority it is
 #   sectors   the sectors in which it is a further authority
 #   services  what it offers as a third party, such as cleaning, valuation or quality
+#   backup_keys  public keys from age-keygen, to which its backups are encrypted (docs/operate/backup.md)
 )";
 
 constexpr const char* kPlanNodes = R"(

@@ -61,10 +61,14 @@ Findings check_protections(const Chain& chain, const std::vector<NodeState>& sta
 void check_holiday_list(const Chain& chain, const std::vector<NodeState>& states, TimeMs now,
                         Findings& findings);
 
-// Adds the editions that the profile's delivery services lack. With `may_ask`, it also asks those that run elsewhere.
+// Adds the editions that the profile's delivery services lack. With `may_ask`, it also asks whether they answer.
 // `only` is an organisation, or empty for all.
 void check_stock(Context& context, const std::string& only, TimeMs now, bool may_ask,
                  Findings& findings);
+
+// Adds what is wrong with the portal, the installed services and the background jobs of this machine.
+void check_machine(const Context& context, const std::string& only, TimeMs now, bool may_ask,
+                   Findings& findings);
 
 // `name` is that of the node's folder, and `silent` is the node among `states`.
 Finding explain_silence(const std::filesystem::path& directory, const std::string& name,

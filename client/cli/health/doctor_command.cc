@@ -7,9 +7,11 @@
 #include "client/cli/health/commands.h"
 #include "client/cli/health/doctor.h"
 #include "client/cli/health/history_report.h"
+#include "client/cli/health/machine_jobs.h"
 #include "client/cli/health/survey.h"
 #include "client/cli/shell/command.h"
 #include "client/lib/transaction_builder.h"
+#include "client/support/write_file.h"
 
 namespace sanquan::cli {
 namespace {
@@ -28,8 +30,10 @@ Status doctor(Context& context, const std::string& as) {
         findings.push_back(std::move(finding));
     }
     check_holiday_list(profile->chain, states, client::now_ms(), findings);
-    check_stock(context, as.empty() ? as : profile->organisation_id(as), client::now_ms(),
-                std::ranges::any_of(states, &NodeState::is_well), findings);
+    const std::string only = as.empty() ? as : profile->organisation_id(as);
+    const bool may_ask = std::ranges::any_of(states, &NodeState::is_well);
+    check_stock(context, only, client::now_ms(), may_ask, findings);
+    check_machine(context, only, client::now_ms(), may_ask, findings);
     json::array list;
     std::string text;
     std::size_t serious = 0;
@@ -74,17 +78,25 @@ void add_doctor_command(Subcommand& app, Context& context) {
     command->add_note(
         "Checks files and permissions, certificates, ports, disk space, clocks, releases, heights, "
         "state roots, connections, votes, the quorum, archives, their backups, the "
-        "protections and the files of delivery services.\n"
+        "protections, the files of delivery services, and this machine's services and jobs.\n"
         "Exits with 1 if there is a problem.\n",
         "检查文件及权限、证书、端口、磁盘、时钟、版本、高度、状态根、连接、投票、法定数、归档与备份"
-        "、各项保护及交付服务的文件。"
+        "、各项保护、交付服务的文件，以及本机的服务和后台任务。"
         "\n"
         "有问题时退出码为 1。\n");
     const auto as = std::make_shared<std::string>();
+    const auto metrics = std::make_shared<std::filesystem::path>();
     command->add_options(
         {{"--as", as.get(), "Of the delivery services, check only this organisation's",
-          "交付服务只检查该机构的"}});
-    on_call(command, context, [&context, as] { return doctor(context, *as); });
+          "交付服务只检查该机构的"},
+         {"--job-metrics", metrics.get(),
+          "Only write the jobs' last successes to this file, for Prometheus",
+          "只将各后台任务上次成功的时间写入此文件，供 Prometheus 采集"}});
+    on_call(command, context, [&context, as, metrics] {
+        return metrics->empty()
+                   ? doctor(context, *as)
+                   : replace_file(*metrics, job_metrics(load_machine_jobs("/"), client::now_ms()));
+    });
 }
 
 }  // namespace sanquan::cli

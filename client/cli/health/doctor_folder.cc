@@ -53,7 +53,13 @@ void check_keys(const client::Profile& profile, Findings& findings) {
             has_keys = true;
         }
     }
-    if (has_keys) {
+    if (has_keys && !fs::exists(profile.passphrase_file, error)) {
+        findings.push_back({false,
+                            profile.passphrase_file.string(),
+                            {"is missing, so commands ask for it", "缺失，命令将提示输入口令"},
+                            {"put it back from the safe if scripts or services use these keys",
+                             "如有脚本或服务使用这些密钥，请放回另行保管的副本"}});
+    } else if (has_keys) {
         check_secret(profile.passphrase_file, findings);
     }
 }

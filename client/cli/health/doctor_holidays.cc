@@ -31,8 +31,9 @@ void check_holiday_list(const Chain& chain, const std::vector<NodeState>& states
         findings.push_back(
             {false,
              "holiday",
-             bilingual("The ledger knows no holidays of {0}, so a deadline can end during one.",
-                       "账本中没有 {0} 年的节假日，期限可能在假期内届满。", year),
+             bilingual("The ledger lacks the Spring Festival or National Day of {0}, so a deadline "
+                       "can end during a holiday.",
+                       "账本中缺少 {0} 年的春节或国庆节假期，期限可能在假期内届满。", year),
              {"Propose them: sanquan govern holidays --help",
               "请提议节假日安排：sanquan govern holidays --help"}});
     }

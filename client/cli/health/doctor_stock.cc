@@ -22,7 +22,7 @@ namespace {
 constexpr std::size_t kStockReportBytesMax = 64U << 20U;
 // A running service rewrites its report far more often. An older one may be from before the service moved.
 constexpr std::uint64_t kStockReportAgeMsMax = 86'400'000;
-constexpr std::chrono::seconds kStockQuestionTimeout{2};
+constexpr std::chrono::seconds kStockQuestionTimeout{5};
 
 Result<api::StockReport> load_stock_report(const std::filesystem::path& folder) {
     SANQUAN_TRY_ASSIGN(const auto text,
@@ -50,18 +50,27 @@ Finding explain_stock_gap(const api::StockGap& gap, const std::string& organisat
                         gap.seller())};
 }
 
-// For a service that this profile has prepared, and that runs from another.
+// A service that runs from another profile leaves no report here. A seller may switch its own off, but a host serves others.
 void ask_about_stock(Context& context, const std::string& organisation, bool is_host,
-                     Findings& findings) {
+                     bool has_report, Findings& findings) {
     const auto service = seller::load_published_service(context, organisation, is_host);
     if (!service || service->address.empty() || !service->host.empty()) {
         return;
     }
     Curl curl;
-    if (curl.perform({.url = "https://" + service->address + "/healthz",
-                      .pinned_key = from_hex(service->tls_pin).value_or(Bytes()),
-                      .timeout = kStockQuestionTimeout}) &&
-        curl.header(seller::kStockHeader)) {
+    if (!curl.perform({.url = "https://" + service->address + "/healthz",
+                       .pinned_key = from_hex(service->tls_pin).value_or(Bytes()),
+                       .timeout = kStockQuestionTimeout})) {
+        findings.push_back(
+            {is_host, service->address,
+             bilingual("The delivery service of {0} does not answer at its published address.",
+                       "{0} 的交付服务在其公布的地址上没有应答。", organisation),
+             bilingual("Check the firewall, and start its unit, or run on its server: sanquan "
+                       "serve{0} --as {1}",
+                       "请检查防火墙，并启动其 systemd 服务，或在其服务器上运行：sanquan serve{0} "
+                       "--as {1}",
+                       is_host ? " --host" : "", organisation)});
+    } else if (!has_report && curl.header(seller::kStockHeader)) {
         findings.push_back({true,
                             service->address,
                             {"Files of this delivery service are missing or damaged.",
@@ -106,12 +115,14 @@ void check_stock(Context& context, const std::string& only, TimeMs now, bool may
         for (const bool is_host : {false, true}) {
             const auto report =
                 load_stock_report(services / organisation / (is_host ? "host" : ""));
-            if (report && report->time_ms() + kStockReportAgeMsMax > now.value) {
+            const bool has_report = report && report->time_ms() + kStockReportAgeMsMax > now.value;
+            if (has_report) {
                 for (const auto& gap : report->gaps()) {
                     findings.push_back(explain_stock_gap(gap, organisation));
                 }
-            } else if (may_ask) {
-                ask_about_stock(context, organisation, is_host, findings);
+            }
+            if (may_ask) {
+                ask_about_stock(context, organisation, is_host, has_report, findings);
             }
         }
     }

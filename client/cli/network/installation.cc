@@ -6,11 +6,13 @@
 #include <chrono>
 #include <sstream>
 
+#include "client/backup/losses.h"
 #include "client/cli/processes/node_process.h"
 #include "client/cli/queries/node_status.h"
 #include "client/seller/service_keys.h"
 #include "client/support/patience.h"
 #include "client/support/shell_word.h"
+#include "client/support/write_file.h"
 
 namespace sanquan::cli {
 namespace {
@@ -87,7 +89,60 @@ Status install_host(Context& context, const JoinOptions& options, const NetworkP
     return hand_over({"host", folder, alias, plan.host.quota}, units);
 }
 
+Status copy_founding_file(const fs::path& from, const fs::path& to) {
+    std::error_code error;
+    if (!fs::exists(from, error) || fs::equivalent(from, to, error)) {
+        return {};
+    }
+    fs::create_directories(to.parent_path(), error);
+    fs::copy_file(from, to, fs::copy_options::overwrite_existing, error);
+    return backup::check_io(to, error);
+}
+
 }  // namespace
+
+Status keep_backup_keys(const Context& context, const JoinOptions& options) {
+    const NetworkPlan plan = agreed_plan(options);
+    const auto own =
+        std::ranges::find(plan.organisations, options.organisation, &PlannedOrganisation::id);
+    const fs::path file = options.directory / backup::kRecipientsFile;
+    if (std::error_code ignored;
+        own == plan.organisations.end() || own->backup_keys.empty() || fs::exists(file, ignored)) {
+        return {};
+    }
+    SANQUAN_TRY_ASSIGN(const auto keys, backup::load_recipients(context, own->backup_keys));
+    std::string text;
+    for (const std::string& key : keys) {
+        text += key + '\n';
+        context.warn(context.say(
+            "Check that this key is yours, because its holder can read your backups: {0}",
+            "请确认以下公钥属于本机构，其私钥持有人可读取本机构的备份：{0}", key));
+    }
+    return replace_file(file, text);
+}
+
+Status keep_founding_files(const JoinOptions& options, const fs::path& plan_file) {
+    const fs::path folder = options.directory / backup::kFoundingFolder;
+    SANQUAN_TRY(copy_founding_file(plan_file, folder / "plan.toml"));
+    std::vector<fs::path> shared{"genesis.bin", "client.toml"};
+    for (const auto& node : nodes_of(options.from)) {
+        shared.push_back(fs::path("nodes") / node / "node.toml");
+    }
+    for (const fs::path& name : shared) {
+        SANQUAN_TRY(copy_founding_file(options.from / name, folder / "shared" / name));
+    }
+    const fs::path codes = backup::load_setting(plan_file, "codes");
+    if (!codes.empty() && codes.is_relative() && *codes.lexically_normal().begin() != "..") {
+        for (const char* name : {"sectors.csv", "regions.csv", "currencies.csv"}) {
+            SANQUAN_TRY(
+                copy_founding_file(plan_file.parent_path() / codes / name, folder / codes / name));
+        }
+    }
+    return replace_file(
+        folder / backup::kJoinedFile,
+        fmt::format("organisation = {}\ndigest = {}\n", client::toml_quoted(options.organisation),
+                    client::toml_quoted(options.digest)));
+}
 
 Status check_can_install(const Context& context) {
     if (std::vector<std::string> none; hand_over({"check"}, none)) {

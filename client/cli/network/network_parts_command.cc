@@ -271,8 +271,10 @@ Status join(Context& context, JoinOptions options, const fs::path& plan_file, bo
         }
         nodes.push_back({{"name", node->name}, {"in_genesis", node->in_genesis}});
     }
+    SANQUAN_TRY(keep_backup_keys(context, options));
     std::vector<std::string> units;
     if (installs) {
+        SANQUAN_TRY(plan_file.empty() ? Status() : keep_founding_files(options, plan_file));
         SANQUAN_TRY_ASSIGN(units, install_services(context, options));
     }
     show(context,

@@ -21,6 +21,7 @@ struct PlanCommandFlags {
 
 std::string year_unplanned(const NetworkPlan& plan) {
     std::vector<std::string> spans = plan.calendar;
+    std::erase_if(spans, [](const std::string& entry) { return entry.starts_with("workday"); });
     for (std::string& entry : spans) {
         entry.erase(0, entry.find('.') + 1);  // the name of its list
     }
@@ -42,8 +43,10 @@ Status print_or_check_plan(const Context& context, const PlanCommandFlags& flags
         text += context.say("It lists no holidays, so periods count every Monday to Friday.\n",
                             "方案未列出节假日，周一至周五均计为工作日。\n");
     } else if (const std::string year = year_unplanned(plan); !options.demo && !year.empty()) {
-        text += context.say("It lists no holidays of {0}, so a deadline can end during one.\n",
-                            "方案未列出 {0} 年的节假日，期限可能在假期内届满。\n", year);
+        text += context.say(
+            "It lacks the Spring Festival or National Day of {0}, so a deadline can end during a "
+            "holiday.\n",
+            "方案缺少 {0} 年的春节或国庆节假期，期限可能在假期内届满。\n", year);
     }
     text += parameters_text(context, options);
     if (!options.demo) {

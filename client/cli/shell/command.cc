@@ -10,6 +10,7 @@
 #include <iterator>
 #include <tuple>
 
+#include "client/cli/shell/confirm.h"
 #include "client/cli/shell/text_warning.h"
 #include "client/support/error_text.h"
 #include "client/support/visible.h"
@@ -185,6 +186,7 @@ void on_call(Subcommand* app, Context& context, std::function<Status()> body) {
         const WaitNotices notices(context.chinese, context.json ? nullptr : &write_notice);
         const bool has_agreed = app->has_option("--yes") && app->get_option("--yes")->count() > 0;
         const auto warning = std::make_unique<TextWarning>(context, !has_agreed);
+        ask_for_missing_passphrases(context);
         const Status status = body();
         if (!status) {
             report(context, status.error());

@@ -1,5 +1,6 @@
 #include "client/cli/shell/confirm.h"
 
+#include <openssl/evp.h>
 #include <poll.h>
 #include <unistd.h>
 
@@ -7,6 +8,9 @@
 #include <cctype>
 #include <iostream>
 #include <sstream>
+
+#include "client/lib/passphrase.h"
+#include "client/support/visible.h"
 
 namespace sanquan::cli {
 namespace {
@@ -52,6 +56,29 @@ bool agrees_or_is_absent(const Context& context) {
 
 bool is_yes_word(const std::string& answer) {
     return answer == "y" || answer == "yes" || answer == "是";
+}
+
+void ask_for_missing_passphrases(const Context& context) {
+    client::set_passphrase_question([language = Language{context.chinese},
+                                     has_terminal = can_ask(context)](
+                                        const std::filesystem::path& file) -> Result<SecretBytes> {
+        constexpr std::size_t kTypedBytesMax = 1'024;
+        SecretBytes typed(kTypedBytesMax + 1);
+        const std::string question = language.say(
+            "{0} is missing. Passphrase: ", "{0} 不存在。请输入口令：", visible(file.string()));
+        if (!has_terminal ||
+            EVP_read_pw_string(typed.data(), kTypedBytesMax, question.c_str(), 0) != 0) {
+            return fail(
+                Code::kIo,
+                language.say(
+                    "{0} is missing; put it back from your safe, or run the command at a terminal "
+                    "without --json, and type the passphrase",
+                    "{0} 不存在；请放回另行保管的副本，或在终端中不带 --json 运行本命令并输入口令",
+                    file.string()));
+        }
+        typed.shrink(typed.view().find('\0'));
+        return typed;
+    });
 }
 
 Status refuse_open_match(const Context& context) {

@@ -21,6 +21,9 @@ bool is_yes_word(const std::string& answer);
 // terminal gives no answer.
 bool agrees_or_is_absent(const Context& context);
 
+// From now on, a passphrase whose file is missing is asked for, without showing what is typed.
+void ask_for_missing_passphrases(const Context& context);
+
 // kNotConfirmed, for a title whose match nobody has agreed to.
 Status refuse_open_match(const Context& context);
 

@@ -4,8 +4,10 @@
 
 #include "client/backup/losses.h"
 #include "client/backup/saving.h"
+#include "client/cli/processes/background.h"
 #include "client/portal/application_store.h"
 #include "client/support/read_file.h"
+#include "ledger/crypto/digest.h"
 #include "tests/support/catch.h"
 #include "tests/unit/client/temporary_folder.h"
 
@@ -125,6 +127,87 @@ TEST_CASE("the services' folders come back behind systemd's links, each with adv
     REQUIRE(store.load(portal::load_lost_time(state)));
     CHECK(store.find("k").value().contains("restored"));
     CHECK_THAT(store.find("lost").error().context, Catch::Contains("send it again"));
+}
+
+TEST_CASE("a source that lost its data fails each run, and keeps its last good backup",
+          "[backup]") {
+    BackupSite site;
+    const fs::path edition =
+        fs::path("own/editions/530000S0100000001S") / hash(HashAlgorithm::kSm3, {"x"}).hex();
+    for (const char* name :
+         {"own/paper", "own/spent", "own/a.log", "disk/a", "sanquan-portal/a", edition.c_str()}) {
+        site.put(name);
+    }
+    site.options.keep = 1;
+    site.options.has_services = true;
+    site.options.roots = {site.top / "own", site.top / "disk", site.top / "sanquan-portal"};
+    const fs::path good = site.save().contents.folder;
+    fs::remove(site.top / "own/spent");
+    site.put("own/a.log", "");
+    std::string kind = kEmptiedSource;
+    bool can_be_meant = true;
+    SECTION("an emptied file") { site.put("own/paper", ""); }
+    SECTION("an emptied folder") { fs::remove(site.top / "disk/a"); }
+    SECTION("a service that is no longer found") {
+        fs::remove_all(site.options.roots.back());
+        site.options.roots.pop_back();
+        kind = kMissingSource;
+    }
+    SECTION("a listed folder") {
+        fs::remove_all(site.top / "disk");
+        kind = kMissingSource;
+        can_be_meant = false;
+    }
+    SECTION("a changed edition") {
+        site.put(edition, "yy");
+        kind = kDamagedSource;
+        can_be_meant = false;
+    }
+    for (int night = 0; night < 3; ++night) {
+        const Saved saved = site.save();
+        REQUIRE(saved.contents.faults.size() == 1);
+        CHECK(saved.contents.faults[0].kind == kind);
+        CHECK(saved.contents.faults[0].last_good == good.filename().string());
+    }
+    REQUIRE(site.restore(site.top / "new"));
+    CHECK(fs::exists(site.top / "new" / edition) == (kind != kDamagedSource));
+    fs::rename(good, good.string() + ".kept");
+    CHECK(site.save().is_complete() == can_be_meant);
+}
+
+TEST_CASE("passphrases are saved only encrypted, and copies are shared only under the same keys",
+          "[backup]") {
+    BackupSite site;
+    site.put("own/keys/passphrase", "first");
+    site.put("own/a-word", "second");
+    site.put("own/node.toml", "[keys]\npassphrase_file = 'a-word'");
+    site.put("own/empty", "");
+    site.options.omits_plain_passphrases = true;
+    const Saved plain = site.save();
+    CHECK(plain.passphrases.size() == 2);
+    for (const fs::path& path : plain.passphrases) {
+        CHECK_FALSE(fs::exists(plain.contents.folder / "files" / path.relative_path()));
+    }
+
+    const std::string identity = site.top / "identity";
+    REQUIRE(cli::run_to_end({"age-keygen", "-o", identity}));
+    const std::string key = cli::run_to_end({"age-keygen", "-y", identity}).value();
+    site.put("list", ("\xEF\xBB\xBF# ours\r\n " + key.substr(0, key.size() - 1) + " \r\n").c_str());
+    for (const std::string& wrong :
+         {identity, std::string("age1typo"), (site.top / "own/empty").string()}) {
+        CHECK(load_recipients({}, {wrong}).error().code == Code::kBadRequest);
+    }
+    site.options.recipients = load_recipients({}, {site.top / "list"}).value();
+    const Saved first = site.save();
+    CHECK(first.copied_bytes == first.bytes);
+    CHECK(site.save().copied_bytes == 0);
+    site.put(first.contents.copy_of(first.contents.entries[1]), "rot");
+    Restore plan = plan_restore({}, site.options.to, {}, site.top / "new").value();
+    REQUIRE(unlock_backup({}, identity, plan));
+    CHECK(restore_backup(site.session, plan, site.now).value().damaged ==
+          Paths{site.top / "own/a-word"});
+    CHECK(site.text_of("new/keys/passphrase") == "first");
+    CHECK(site.text_of("new/empty").empty());
 }
 
 }  // namespace

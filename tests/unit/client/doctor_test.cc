@@ -3,7 +3,9 @@
 #include <boost/json/parse.hpp>
 #include <fstream>
 
+#include "client/cli/founding/holiday_reach.h"
 #include "client/cli/founding/network_files.h"
+#include "client/cli/health/machine_jobs.h"
 #include "tests/support/catch.h"
 #include "tests/unit/client/run_program.h"
 #include "tests/unit/client/temporary_folder.h"
@@ -85,6 +87,39 @@ TEST_CASE("asking the audit nodes where there are none is no success", "[cli][au
     const Said said = run({"--profile", options.directory, "audit", "status"});
     CHECK(said.code == 1);
     CHECK(said.out.find("nothing was checked") != std::string::npos);
+}
+
+TEST_CASE("a machine with a node owes a recent backup, unless the timer is masked",
+          "[cli][doctor]") {
+    const TemporaryFolder folder;
+    const fs::path units = folder.path / "etc/systemd/system";
+    CHECK(load_machine_jobs(folder.path).empty());
+    fs::create_directories(units / "multi-user.target.wants/sanquan-node@one.service");
+    const MachineJob never = load_machine_jobs(folder.path).at(0);
+    CHECK_THAT(job_metrics({never}, {}),
+               Catch::Contains("timestamp_seconds{name=\"sanquan-backup\"} 0\n"));
+    fs::create_directories(folder.path / "var/cache/sanquan-backup/last-success");
+    const MachineJob job = load_machine_jobs(folder.path).at(0);
+    const auto hours_later = [&](std::uint64_t hours) {
+        return TimeMs{(static_cast<std::uint64_t>(job.last_success.count()) * 1'000) +
+                      (hours * 3'600'000)};
+    };
+    CHECK(never.is_overdue(hours_later(0)));
+    CHECK_FALSE(job.is_overdue(hours_later(25)));
+    CHECK(job.is_overdue(hours_later(31)));
+    fs::create_symlink("/dev/null", units / "sanquan-backup.timer");
+    CHECK(load_machine_jobs(folder.path).empty());
+}
+
+TEST_CASE("a calendar needs the long holidays that are still to come", "[cli][doctor]") {
+    const TimeMs january{1'800'000'000'000};
+    const TimeMs may{1'810'000'000'000};
+    const std::string spring = "2027-02-05..2027-02-12";
+    const std::string autumn = "2027-09-30..2027-10-07";
+    CHECK(year_without_holidays({"2027-01-01", autumn}, january) == "2027");
+    CHECK(year_without_holidays({spring}, january) == "2027");
+    CHECK(year_without_holidays({spring, autumn}, january).empty());
+    CHECK(year_without_holidays({autumn}, may).empty());
 }
 
 }  // namespace
