@@ -137,8 +137,7 @@ std::string unread_text(const Language& language, const Inspection& inspection) 
     }
     // A signed inspection has only their number.
     if (parts.empty()) {
-        parts = counted_noun(language, inspection.skipped_files,
-                             {"part of the file", "parts of the file", "个部分"});
+        parts = counted_noun(language, inspection.skipped_files, {"part", "parts", "个部分"});
     } else if (inspection.skipped_files > inspection.unread_parts.size()) {
         parts = language.say("{0} and {1} more", "{0}，另有 {1} 个", parts,
                              count_text(inspection.skipped_files - inspection.unread_parts.size()));

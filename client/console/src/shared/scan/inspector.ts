@@ -1,4 +1,4 @@
-// Inspects a file, as client/inspect/rows/row_source.cc does. The bytes decide the format, never the name.
+// Inspects a file, as client/inspect/scan/row_source.cc does. The bytes decide the format, never the name.
 import { Gunzip, unzipSync } from 'fflate';
 import { readBinaryWorkbook } from '../sheets/binary-workbook';
 import type { Row } from '../sheets/cells';

@@ -1,3 +1,4 @@
+// Implements rows/row_source.h. It stands here because it hands all that is no table to the search.
 #include "client/inspect/rows/row_source.h"
 
 #include <zip.h>
