@@ -19,6 +19,8 @@
 #include "contracts/rights/earlier_content.h"
 #include "contracts/rights/succession.h"
 #include "contracts/rights/use_chain.h"
+#include "contracts/rights/editions.h"
+#include "contracts/rights/grant_chain.h"
 
 namespace sanquan::contracts::questions {
 namespace {
@@ -97,8 +99,47 @@ std::optional<AccessTerms> terms_of_meter(const ReadView& view, const Context& n
     return terms;
 }
 
-// After the sale of a series, the seller and each heir may serve. The buyer is sent to the one in whose time the edition
-// appeared, because only that one is sure to have the file. Once it no longer serves, the last heir does.
+bool is_server_stopped(const ReadView& view, const Context& now, const std::string& server,
+                       const std::string& asset) {
+    const auto is_running = [&](Span stop) {
+        return stop.from <= now.time.value && now.time.value < stop.until;
+    };
+    return frozen_until(view, now, keys::organisation(server)) != 0 ||
+           std::ranges::any_of(stops_of_hosting(view, now.time, asset, server), is_running);
+}
+
+bool still_serves(const ReadView& view, const Context& now, const std::string& server,
+                  const std::string& asset) {
+    return require_active(view, now, server).passed() && service_for(view, now, server, asset) &&
+           !undeliverable_mark(view, now, server, asset);
+}
+
+// The present owners, if they may serve this licence in its seller's place.
+std::vector<std::string> serving_owners(const ReadView& view, const Context& now,
+                                        const AccessTerms& terms) {
+    std::vector<std::string> owners;
+    if (now.has(Change::kOwnersServeCustomers) && terms.basis == AccessBasis::kGrant &&
+        !terms.calls) {
+        const auto asset = peek_asset(view, terms.asset);
+        for (const wire::OwnershipShare& owner : asset->owners()) {
+            if (owner.organisation() != terms.seller) {
+                owners.push_back(owner.organisation());
+            }
+        }
+    }
+    return owners;
+}
+
+// A seller is unlikely to have an edition that appeared after it had lost its right.
+bool appeared_after_seller(const ReadView& view, const AccessTerms& terms, std::uint32_t number) {
+    const auto edition = find_edition(view, terms.asset, number);
+    const std::string right = peek_term(view, terms.grant)->parent();
+    return edition && !right.empty() &&
+           edition->published_ms() >= effective_term(view, right).until;
+}
+
+// The seller, each heir of a sold series and each present owner may serve. The buyer is sent to the one in whose time the
+// edition appeared, because only that one is sure to have the file. Once it no longer serves, the last heir or an owner does.
 AccessTerms with_server(const ReadView& view, const Context& now, const AccessQuestion& question,
                         AccessTerms terms) {
     if (!now.has(Change::kSubscribersFollowSeries) || terms.order.empty() || terms.must_deliver) {
@@ -106,24 +147,26 @@ AccessTerms with_server(const ReadView& view, const Context& now, const AccessQu
     }
     const auto order = peek_existing<tables::Order>(view, terms.order);
     std::vector<Heir> servers = heirs_of(view, *order);
-    if (servers.empty()) {
-        return terms;
-    }
-    // The licence gains the time for which the last heir is stopped, so nobody else serves it meanwhile.
-    const auto is_running = [&](Span stop) {
-        return stop.from <= now.time.value && now.time.value < stop.until;
-    };
-    if (const std::string& heir = servers.back().organisation;
-        frozen_until(view, now, keys::organisation(heir)) != 0 ||
-        std::ranges::any_of(stops_of_hosting(view, now.time, terms.asset, heir), is_running)) {
-        terms.seller = heir;
+    const std::vector<std::string> owners = serving_owners(view, now, terms);
+    if (servers.empty() && owners.empty()) {
         return terms;
     }
     servers.insert(servers.begin(), {order->seller()});
+    terms.seller = servers.back().organisation;
+    // The licence gains the time for which this one is stopped, so nobody else serves it meanwhile.
+    if (is_server_stopped(view, now, terms.seller, terms.asset)) {
+        return terms;
+    }
+    const bool asks_as_buyer = question.asker == terms.holder && !question.only_delivers;
+    const auto asks = [&](const std::string& server) {
+        return !asks_as_buyer && asks_for(view, question, server, terms.asset);
+    };
+    const auto serves = [&](const std::string& server) {
+        return still_serves(view, now, server, terms.asset);
+    };
     std::string keeper = order->seller();
     for (const Heir& server : servers) {
-        const bool asks_as_buyer = question.asker == terms.holder && !question.only_delivers;
-        if (!asks_as_buyer && asks_for(view, question, server.organisation, terms.asset)) {
+        if (asks(server.organisation)) {
             terms.seller = server.organisation;
             return terms;
         }
@@ -131,10 +174,18 @@ AccessTerms with_server(const ReadView& view, const Context& now, const AccessQu
             keeper = server.organisation;
         }
     }
-    const bool still_serves = require_active(view, now, keeper).passed() &&
-                              service_for(view, now, keeper, terms.asset) &&
-                              !undeliverable_mark(view, now, keeper, terms.asset);
-    terms.seller = still_serves ? keeper : servers.back().organisation;
+    if (serves(keeper)) {
+        terms.seller = keeper;
+    }
+    auto owner = std::ranges::find_if(owners, asks);
+    if (owner == owners.end() && !owners.empty() &&
+        (!serves(terms.seller) ||
+         (servers.size() == 1 && appeared_after_seller(view, terms, question.edition)))) {
+        owner = std::ranges::find_if(owners, serves);
+    }
+    if (owner != owners.end()) {
+        terms.seller = *owner;
+    }
     return terms;
 }
 

@@ -15,6 +15,7 @@
 #include "contracts/rights/paid.h"
 #include "contracts/rights/pledges.h"
 #include "ledger/model/asset_code.h"
+#include "contracts/rights/price_setters.h"
 
 namespace sanquan::contracts {
 
@@ -97,7 +98,9 @@ Verdict RevokeRightContract::check(const Preflighted<Operation>& stage, const Re
                       {fact("grant", id), fact("revoked_by", grant.revoked_by()),
                        fact("revoked_at", TimeMs{grant.revoked_ms()})});
     }
-    return kPass;
+    const bool is_voluntary =
+        (is_owner || context.sender == grant.grantor()) && context.signers.contains(grant.holder());
+    return is_voluntary ? require_early_end_signed(view, context, grant) : kPass;
 }
 
 Outcome RevokeRightContract::apply(const Checked<Operation>& stage, Overlay& overlay) {

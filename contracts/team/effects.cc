@@ -16,6 +16,7 @@
 #include "ledger/codec/holding.pb.h"
 #include "ledger/codec/split.pb.h"
 #include "ledger/codec/state_content.pb.h"
+#include "contracts/market/disputes/concession.h"
 
 namespace sanquan::contracts {
 namespace {
@@ -156,6 +157,16 @@ struct ClaimsGivenUp {
         }
     }
 
+    // A seller that agrees with a complaint gives up the escrow.
+    void add_concession(const Passage& passage) const {
+        const wire::ResolveComplaint& decision = passage.operation.resolve_complaint();
+        if (decision.refund() && party == passage.context.sender &&
+            may_concede(passage.overlay, passage.context,
+                        *peek_existing<tables::Order>(passage.overlay, decision.order()))) {
+            add_escrow(passage, decision.order());
+        }
+    }
+
     // A refund counts once, whether it came from the balance or from a deposit.
     Verdict operator()(const Passage& /*passage*/,
                        const Written<wire::RefundRecord>& refund) const {
@@ -242,9 +253,11 @@ std::map<std::string, Amount> costs_of_key(Passage& passage, Overlay::Position s
         }
     }
     if (is_gross) {
+        const ClaimsGivenUp claims{party, key_id, costs};
+        claims.add_concession(passage);
         const Verdict counted =
             pass_each_of<tables::Refund, tables::Hearing, tables::Meter, tables::Grant>(
-                passage, ClaimsGivenUp{party, key_id, costs});
+                passage, claims);
         SANQUAN_ASSERT(counted.passed());
     }
     std::erase_if(costs, [](const auto& cost) { return cost.second.is_zero(); });

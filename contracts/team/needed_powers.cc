@@ -234,6 +234,12 @@ struct Side {
 Powers needed_powers(const wire::Operation& operation, const std::string& party,
                      const std::string& sender, const ReadView& view, Height height) {
     const power::Side side{party, sender, view, height};
+    // The table lists an arbiter's power, but the seller may send this decision too.
+    const wire::ResolveComplaint& decision = operation.resolve_complaint();
+    if (decision.refund() && party == sender && side.in_order(decision.order()) == power::kSell &&
+        has(rules_at(view, height), Change::kSellersConcede)) {
+        return power::kSell;
+    }
     const Powers powers =
         listed_powers(operation) &
         visit_message<power::SameForEverySide>(

@@ -1,5 +1,6 @@
 // ResolveComplaint: the exchange, or who stands in for it, decides for the buyer (refund) or for the seller (the delivery
 // counts as accepted). arbiters.h says when it may do so alone, and when its decision waits for an appeal.
+// The seller itself may decide for the buyer (concession.h).
 #include <string>
 #include <utility>
 
@@ -14,6 +15,8 @@
 #include "contracts/market/market_rules.h"
 #include "contracts/rights/succession.h"
 #include "ledger/model/escrow_keys.h"
+#include "contracts/market/disputes/concession.h"
+#include "contracts/rights/price_setters.h"
 
 namespace sanquan::contracts {
 namespace {
@@ -22,6 +25,18 @@ namespace {
 std::string loser_of(const ReadView& view, const wire::ResolveComplaint& decision,
                      const wire::OrderRecord& order) {
     return decision.refund() ? server_of(view, order) : order.buyer();
+}
+
+// SECURITY: the seller's signature must not take the appeal from the owners of a minimum price.
+bool has_loser_signed(const ReadView& view, const Context& context,
+                      const wire::ResolveComplaint& decision, const wire::OrderRecord& order) {
+    if (require_signer(view, context, loser_of(view, decision, order)).refused()) {
+        return false;
+    }
+    return !decision.refund() || order.usage_grant().empty() ||
+           require_early_end_signed(view, context,
+                                    *peek_existing<tables::Grant>(view, order.usage_grant()))
+               .passed();
 }
 
 // The arbiter is entered as a panel with one seat, so that its ruling is appealed and carried out like any other.
@@ -64,13 +79,17 @@ Verdict ResolveComplaintContract::preflight(const Operation& operation,
 Verdict ResolveComplaintContract::check(const Preflighted<Operation>& stage, const ReadView& view) {
     const auto [order, verdict] = find_order(view, stage.operation.order());
     SANQUAN_TRY_PASS(verdict);
+    if (stage.operation.refund() && may_concede(view, stage.context, order)) {
+        return check_concession(view, stage.context, order);
+    }
     const std::string loser = loser_of(view, stage.operation, order);
-    if (require_signer(view, stage.context, loser).passed()) {
+    if (has_loser_signed(view, stage.context, stage.operation, order)) {
         SANQUAN_TRY_PASS(require_arbiter(view, stage.context, order));
         return require_disputed(view, order);
     }
     Verdict alone = may_decide_alone(view, stage.context, order);
-    if (alone.refused() && alone.refusal().code == Code::kPanelRequired) {
+    if (alone.refused() && alone.refusal().code == Code::kPanelRequired &&
+        require_signer(view, stage.context, loser).refused()) {
         alone.refusal().facts.push_back(fact("missing_signature_of", loser));
     }
     return alone;
@@ -79,16 +98,18 @@ Verdict ResolveComplaintContract::check(const Preflighted<Operation>& stage, con
 Outcome ResolveComplaintContract::apply(const Checked<Operation>& stage, Overlay& overlay) {
     const auto& [decision, context] = stage;
     auto order = find_order(overlay, decision.order()).record;
+    if (decision.refund() && may_concede(overlay, context, order)) {
+        return concede(overlay, context, order);
+    }
     const bool is_deposit = order.status() == wire::SETTLED;
     const bool awaits_claims = is_deposit && decision.refund() &&
                                context.time < disputed_claims_end(overlay, context, order);
     if ((awaits_claims || decision_awaits_appeal(overlay, context, order)) &&
-        require_signer(overlay, context, loser_of(overlay, decision, order)).refused()) {
+        !has_loser_signed(overlay, context, decision, order)) {
         return record_lone_ruling(overlay, context, order, decision);
     }
     if (decision.refund()) {
-        return is_deposit ? settle_deposit(overlay, context, order, kBasisPointsWhole)
-                          : refund(overlay, std::move(order), context);
+        return uphold_complaint(overlay, context, order);
     }
     Outcome outcome = dismiss_complaint(overlay, context, std::move(order));
     outcome.facts.push_back(fact("reason", decision.reason()));

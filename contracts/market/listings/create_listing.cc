@@ -29,6 +29,7 @@
 #include "ledger/codec/state_party.pb.h"
 #include "ledger/model/asset_code.h"
 #include "ledger/model/state_keys.h"
+#include "contracts/rights/price_setters.h"
 
 namespace sanquan::contracts {
 namespace {
@@ -229,6 +230,10 @@ Verdict CreateListingContract::check(const Preflighted<Operation>& stage, const 
     }
     SANQUAN_TRY_PASS(check_owners_allow_exchange(view, context, operation));
     SANQUAN_TRY_PASS(check_plan(view, context, operation));
+    if (operation.plan().subscription()) {
+        SANQUAN_TRY_PASS(
+            require_price_setters(view, context, operation.asset(), operation.grant()));
+    }
     return require_new(view, keys::listing(make_id("L", context)));
 }
 

@@ -94,7 +94,8 @@ bool sells_same_rights(const ReadView& view, const wire::OrderRecord& order,
 
 // SECURITY: somebody else's order looks like one that does not exist.
 Verdict check_renewed_order(const ReadView& view, const Context& context,
-                            const wire::ListingRecord& listing, const std::string& id) {
+                            const wire::ListingRecord& listing, const wire::PlaceOrder& renewal) {
+    const std::string& id = renewal.renews();
     const auto order = peek_order(view, id).record;
     if (!order || order->buyer() != context.sender || order->usage_grant().empty() ||
         order->asset() != listing.terms().asset()) {
@@ -111,6 +112,13 @@ Verdict check_renewed_order(const ReadView& view, const Context& context,
     if (ends > context.time.value && !sells_same_rights(view, *order, listing)) {
         return refuse(Code::kNotRenewable, {fact("renews", id), fact("listing", listing.id())},
                       {fact("listing", latest_successor(view, order->listing()))});
+    }
+    // A listing that names no purposes has sold them all.
+    if (ends > context.time.value && context.has(Change::kRenewalsKeepPurposes) &&
+        renewal.purpose() != order->purpose() &&
+        !listing_of(view, *order)->terms().purposes().empty()) {
+        return refuse(Code::kNotRenewable, {fact("renews", id), fact("purpose", renewal.purpose())},
+                      {fact("purpose", order->purpose())});
     }
     // A package is worth its calls and not its time, so a buyer may add any number.
     return context.has(Change::kOrdersHaveAccounts) && !most_uses(listing.terms().constraints())
@@ -215,7 +223,7 @@ Verdict check_holding(const ReadView& view, const Context& context,
         return refuse(Code::kNoEditionOnSale, {fact("asset", code)});
     }
     return order.renews().empty() ? kPass
-                                  : check_renewed_order(view, context, listing, order.renews());
+                                  : check_renewed_order(view, context, listing, order);
 }
 
 void join_holding(Overlay& overlay, const wire::OrderRecord& order, wire::HoldingRecord place) {

@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "contracts/agreements/agreement_rules.h"
+#include "contracts/core/checks.h"
 #include "contracts/core/records.h"
 #include "contracts/market/listings/plans.h"
 #include "contracts/money/vat.h"
@@ -164,7 +165,7 @@ void divide_movements(const ReadView& state, const journal::Row& row, Payment& p
     // What a refund takes from a deposit was never earned. What a price lacks went to the buyer, as one of the payees.
     const Sum price = sum_of(row.amount.value_or(Amount()));
     if (payment.entry != Entry::kRefund && payment.entry != Entry::kCounterEntry &&
-        price > payment.gross) {
+        payment.entry < Entry::kOther && price > payment.gross) {
         add_parts(split, payment.buyer, price - payment.gross, payment);
         payment.gross = price;
     }
@@ -246,7 +247,6 @@ Entry entry_of_part(wire::SplitPart part) {
 journal::Cell entry_cell(Entry entry) {
     static constexpr auto kWords = std::to_array<std::pair<const char*, const char*>>({
 #define SANQUAN_ENTRY(Name, word, zh) {word, zh},
-#include "contracts/core/checks.h"
 #include "node/reports/books/entries.def"
 #undef SANQUAN_ENTRY
     });
@@ -277,7 +277,10 @@ Result<Payment> payment_of(const ReadView& state, const journal::Row& row) {
     if (row.kind == Kind::kIssue || row.kind == Kind::kRedemption) {
         read_transfer(state, row, payment);
     }
-    if (payment.entry >= Entry::kOther) {
+    // A seller that agrees with a complaint earns nothing, but may pay the owners their parts.
+    const bool pays_owners = row.operation == "resolve_complaint" &&
+                             std::ranges::any_of(row.movements, &journal::Movement::is_debit);
+    if (payment.entry >= Entry::kOther && !pays_owners) {
         follow_price(state, row, payment);
         return payment;
     }
