@@ -3872,8 +3872,11 @@ components:
         returned: {$ref: "#/components/schemas/Money", description: "What the buyer has got back"}
         held: {$ref: "#/components/schemas/Money", description: "What is neither paid out nor returned"}
         returning: {$ref: "#/components/schemas/Money", description: "The part of that which goes back at the end, unless the missed periods still come"}
-        from_ms: {$ref: "#/components/schemas/Number64", description: "A subscription includes the editions that appear from then on"}
+        from_ms: {$ref: "#/components/schemas/Number64", description: "The beginning of a subscription's span"}
         until_ms: {$ref: "#/components/schemas/Number64", description: "The end of that span"}
+        week_ms: {$ref: "#/components/schemas/Number64", description: "From rules version 6: how long the buyer can download each edition and complain, before its money leaves escrow"}
+        record_by_ms: {$ref: "#/components/schemas/Number64", description: "The edition of the last owed period must be recorded before then"}
+        downloads_until_ms: {$ref: "#/components/schemas/Number64", description: "Until when the buyer can download and complain, as things stand; absent while that waits for a decision"}
         periods_owed: {type: integer, description: "Of a subscription whose series promises a frequency"}
         periods_obtained: {type: integer, description: "Those with an edition that the buyer could obtain"}
         periods_missed: {type: integer, description: "Those that are overdue without one"}
@@ -3919,6 +3922,7 @@ components:
       type: object
       required: [asset, title, until_ms, running, renews, listing, subscription, licences]
       properties:
+        downloads_until_ms: {$ref: "#/components/schemas/Number64", description: "Only while a subscription has expired and its editions can still be downloaded: when that ends"}
         editions_until_ms: {$ref: "#/components/schemas/Number64", description: "When the last subscription stops bringing new editions; the licence can last longer"}
         asset: {type: string}
         title: {$ref: "#/components/schemas/Text"}
@@ -3939,6 +3943,7 @@ components:
         plan: {$ref: "#/components/schemas/Plan"}
         from_ms: {$ref: "#/components/schemas/Number64"}
         until_ms: {$ref: "#/components/schemas/Number64"}
+        downloads_until_ms: {$ref: "#/components/schemas/Number64", description: "Only while a subscription has expired and its editions can still be downloaded: when that ends"}
         uses_left: {$ref: "#/components/schemas/Number64"}
     Customer:
       description: A holder, with its running licence that ends last
@@ -4925,6 +4930,13 @@ components:
         order: {type: string}
         reason: {type: string}
         evidence: {$ref: "#/components/schemas/Hex"}
+    ComplaintPause:
+      type: object
+      description: "A complaint that has ended. The editions that appeared meanwhile could be downloaded only afterwards."
+      required: [from_ms, until_ms]
+      properties:
+        from_ms: {$ref: "#/components/schemas/Number64"}
+        until_ms: {$ref: "#/components/schemas/Number64"}
     ComplaintTimeRecord:
       type: object
       description: "complaint-time/<order>: only for a paid delivery whose acceptance deadline left the buyer too little time."
@@ -6313,8 +6325,8 @@ components:
         void_invoice: {$ref: "#/components/schemas/VoidInvoice"}
     OrderAccountRecord:
       type: object
-      description: "\"order-account/<order>\": what the order has fixed, and what is decided about its price (contracts/market/deposits/account.h). Exists for a subscription, prepaid calls, a renewal and an agreed price. Any other order says all this itself."
-      required: [buyer, seller, exchange, priced_ms, from_ms, until_ms, dated_from_ms, first_period, repeats_edition, called_ms]
+      description: "\"order-account/<order>\": what the order has fixed, and what is decided about its price (contracts/market/deposits/account.h). Exists for a subscription, a history, prepaid calls, a renewal and an agreed price. Any other order says all this itself."
+      required: [buyer, seller, exchange, priced_ms, from_ms, until_ms, dated_from_ms, first_period, repeats_edition, called_ms, week_ms, pauses]
       properties:
         buyer: {type: string}
         seller: {type: string}
@@ -6330,6 +6342,8 @@ components:
         awarded: {$ref: "#/components/schemas/Money", description: "to the buyer, by rulings"}
         prepaid: {$ref: "#/components/schemas/Money", description: "of calls: refunds from the payees' balances that no return has counted yet"}
         called_ms: {$ref: "#/components/schemas/Number64", description: "of calls: when the earliest meter with a claim was opened"}
+        week_ms: {$ref: "#/components/schemas/Number64", description: "the time to look at each edition; 0 for an order from before rules version 6"}
+        pauses: {type: array, items: {$ref: "#/components/schemas/ComplaintPause"}}
     OrderOwnership:
       type: object
       description: "The owners sell a whole asset with its data. The sellers and the buyer sign. The price waits in the escrow of an order without a listing, whose settlement passes the ownership."
@@ -6497,13 +6511,14 @@ components:
         rejected: {type: boolean}
     PeriodEntry:
       type: object
-      required: [period, edition, since_ms, others, no_data]
+      required: [period, edition, since_ms, others, no_data, doubtful]
       properties:
         period: {$ref: "#/components/schemas/Number64"}
         edition: {type: integer, format: int64, minimum: 0, description: "the one that fills it; 0 while none is out, or all are stopped"}
         since_ms: {$ref: "#/components/schemas/Number64", description: "when that edition appeared"}
         others: {type: array, items: {type: integer, format: int64, minimum: 0}, description: "the period's latest other files and corrections, in any state"}
         no_data: {type: boolean, description: "as its publisher said"}
+        doubtful: {type: boolean, description: "one of its files is trivial or was stopped, so accounts read them; from rules version 6"}
     PeriodsRecord:
       type: object
       description: "\"periods/<asset>/<calendar>/<page>\": the entries of consecutive periods, ascending."

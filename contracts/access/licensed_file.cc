@@ -5,6 +5,7 @@
 #include "contracts/core/records.h"
 #include "contracts/gate/hosting.h"
 #include "contracts/gate/licensee.h"
+#include "contracts/market/deposits/escrow.h"
 #include "contracts/policy/provision.h"
 #include "contracts/rights/asset_records.h"
 #include "contracts/rights/asset_rules.h"
@@ -45,6 +46,15 @@ void overlook_sellers_revocation(const std::string& grant, const Context& now, O
             restored.clear_revoked_ms();
             store(scratch, keys::grant(link.id), restored);
         }
+    }
+}
+
+// The licence's expiry does not shorten the week of a subscription's last editions.
+void overlook_expiry(const AccessTerms& terms, const Context& now, Overlay& scratch) {
+    if (!terms.order.empty() && late_downloads_end(scratch, now, terms.order) != 0) {
+        wire::GrantRecord longer = *peek_existing<tables::Grant>(scratch, terms.grant);
+        longer.set_valid_until_ms(now.time.value + 1);
+        store(scratch, keys::grant(terms.grant), longer);
     }
 }
 
@@ -98,6 +108,7 @@ Verdict check_licensed_file(const ReadView& view, const Context& now, const Acce
         .kind = has_paid_fee ? Taking::Kind::kDownloadOfPaidUse : Taking::Kind::kDownload,
         .content = terms.fingerprint};
     Overlay scratch(view);
+    overlook_expiry(terms, now, scratch);
     if (has_paid_fee && terms.basis == AccessBasis::kGrant && now.has(Change::kPaidUsesKept)) {
         overlook_sellers_revocation(terms.grant, now, scratch);
     }

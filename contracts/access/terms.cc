@@ -8,6 +8,7 @@
 #include "contracts/gate/hosting.h"
 #include "contracts/gate/licensee.h"
 #include "contracts/market/delivery/sealed_orders.h"
+#include "contracts/market/deposits/escrow.h"
 #include "contracts/market/market_rules.h"
 #include "contracts/market/meters/meter_split.h"
 #include "contracts/market/orders/first_fee.h"
@@ -39,6 +40,9 @@ AccessTerms terms_of_grant(const ReadView& view, const Context& now, const std::
                             : licensed_content(view, now, find_order(view, grant.order()).record);
     terms.until_ms = running_term(view, now, id).until;
     if (!grant.order().empty()) {
+        if (terms.until_ms <= now.time.value) {
+            terms.until_ms = std::max(terms.until_ms, late_downloads_end(view, now, grant.order()));
+        }
         terms.calls = find_call_offer(view, find_order(view, grant.order()).record.listing());
         const auto seal = find_seal(view, grant.order());
         terms.seal = seal && seal->content() == terms.fingerprint ? seal : nullptr;

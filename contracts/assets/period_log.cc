@@ -11,6 +11,7 @@
 #include "contracts/core/records.h"
 #include "contracts/rights/calendar.h"
 #include "contracts/rights/editions.h"
+#include "contracts/rights/trivial_content.h"
 #include "ledger/model/edition_keys.h"
 
 namespace sanquan::contracts {
@@ -115,7 +116,13 @@ void PeriodLog::enter(const wire::EditionRecord& edition) {
         place_by_date(edition);
     }
     const TimeMs moment = edition_moment(overlay_, edition);
-    const auto fill = [&](wire::PeriodEntry& entry) { fill_period(overlay_, edition, entry); };
+    const bool is_doubtful = context_.has(Change::kDatesAndWeeks) &&
+                             (edition.status() == wire::EDITION_STOPPED ||
+                              is_trivial_content(context_, edition.content()));
+    const auto fill = [&](wire::PeriodEntry& entry) {
+        fill_period(overlay_, edition, entry);
+        entry.set_doubtful(entry.doubtful() || is_doubtful);
+    };
     for (const wire::Calendar& former : record_.former()) {
         edit_period(overlay_, code_, former, moment, fill);
     }

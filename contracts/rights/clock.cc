@@ -83,7 +83,8 @@ Spans stops_of_seller(const ReadView& view, const Context& context, std::string_
 
 // Each seller of a series that was sold counts for the time in which it served.
 Spans stops_of_servers(const ReadView& view, const Context& context,
-                       const wire::GrantRecord& licence) {
+                       const wire::GrantRecord& licence,
+                       decltype(&stops_of_seller) stops_of_one = &stops_of_seller) {
     std::vector<Heir> servers;
     if (context.has(Change::kSubscribersFollowSeries) && !licence.order().empty()) {
         servers = heirs_of(view, *peek_existing<tables::Order>(view, licence.order()));
@@ -92,7 +93,7 @@ Spans stops_of_servers(const ReadView& view, const Context& context,
     Spans spans;
     std::uint64_t until = kUntilDecided;
     for (const Heir& server : std::views::reverse(servers)) {
-        add_spans(common_spans(stops_of_seller(view, context, licence.asset(), server.organisation),
+        add_spans(common_spans(stops_of_one(view, context, licence.asset(), server.organisation),
                                {{server.since_ms, until}}),
                   spans);
         until = server.since_ms;
@@ -226,6 +227,14 @@ std::uint64_t paid_until(const ReadView& view, const Context& context, std::stri
 Spans stopped_spans(const ReadView& view, const Context& context, std::string_view id,
                     const wire::GrantRecord& licence) {
     return merged_spans(stops_of_licence(view, context, id, licence, purchase_of(view, licence)));
+}
+
+Spans undeliverable_spans(const ReadView& view, const Context& context,
+                          const wire::GrantRecord& licence) {
+    return stops_of_servers(view, context, licence,
+                            [](const ReadView& state, const Context& /*context*/,
+                               std::string_view code,
+                               std::string_view seller) { return marked_spans(state, code, seller); });
 }
 
 bool only_awaits_its_file(const ReadView& view, const Context& context, std::string_view id) {

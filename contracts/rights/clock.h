@@ -33,6 +33,10 @@ std::uint64_t paid_until(const ReadView& view, const Context& context, std::stri
 Spans stopped_spans(const ReadView& view, const Context& context, std::string_view id,
                     const wire::GrantRecord& licence);
 
+// When its server had the mark "undeliverable". The clock runs meanwhile, but the weeks of a subscription's editions do not.
+Spans undeliverable_spans(const ReadView& view, const Context& context,
+                          const wire::GrantRecord& licence);
+
 // Whether the licence would have ended but for a stop of its file that still runs. It then gives no other edition either,
 // because it would otherwise give them for ever.
 bool only_awaits_its_file(const ReadView& view, const Context& context, std::string_view id);

@@ -71,4 +71,26 @@ Spans stops_of_hosting(const ReadView& view, TimeMs now, std::string_view code,
     return spans;
 }
 
+Spans marked_spans(const ReadView& view, std::string_view code, std::string_view seller) {
+    Spans spans = spans_of(view, keys::past_marks(code, seller));
+    if (const auto mark = peek<wire::UndeliverableRecord>(view, keys::undeliverable(code, seller))) {
+        spans.push_back({mark->since_ms(), kUntilDecided});
+    }
+    return spans;
+}
+
+void clear_undeliverable(Overlay& overlay, const Context& context, std::string_view code,
+                         std::string_view seller) {
+    const Bytes key = keys::undeliverable(code, seller);
+    const auto mark = peek<wire::UndeliverableRecord>(overlay, key);
+    if (!mark) {
+        return;
+    }
+    if (context.has(Change::kDatesAndWeeks) && mark->since_ms() < context.time.value) {
+        note_past_stop(overlay, keys::past_marks(code, seller),
+                       {mark->since_ms(), context.time.value});
+    }
+    overlay.erase(key);
+}
+
 }  // namespace sanquan::contracts

@@ -24,4 +24,11 @@ Spans stops_of_host(const ReadView& view, TimeMs now, std::string_view host);
 Spans stops_of_hosting(const ReadView& view, TimeMs now, std::string_view code,
                        std::string_view seller);
 
+// When the seller's asset had the mark "undeliverable".
+Spans marked_spans(const ReadView& view, std::string_view code, std::string_view seller);
+
+// Removes that mark, if there is one, and remembers its time.
+void clear_undeliverable(Overlay& overlay, const Context& context, std::string_view code,
+                         std::string_view seller);
+
 }  // namespace sanquan::contracts

@@ -16,6 +16,10 @@ inline Bytes edition_of(ByteView asset, ByteView content) {
     return join({"edition-of", asset, to_hex(content)});
 }
 inline Bytes content_stopped(ByteView content) { return join({"digest-stopped", to_hex(content)}); }
+// Only a subject of stops().
+inline Bytes past_marks(ByteView asset, ByteView seller) {
+    return join({"undeliverable", asset, seller, "marked"});
+}
 inline Bytes undeliverable(ByteView asset, ByteView seller) {
     return join({"undeliverable", asset, seller});
 }

@@ -8,6 +8,7 @@
 #include "contracts/core/operations.h"
 #include "contracts/core/records.h"
 #include "contracts/gate/hosting.h"
+#include "contracts/rights/delivery_stops.h"
 #include "ledger/model/edition_keys.h"
 #include "ledger/model/hosting_keys.h"
 
@@ -24,6 +25,9 @@ void end_one_hosting(Overlay& overlay, const Context& context, const Hosting& ho
     hosted.set_ended_ms(context.time.value);
     store(overlay, key, hosted);
 
+    if (context.has(Change::kDatesAndWeeks)) {  // an earlier mark keeps its time
+        clear_undeliverable(overlay, context, hosting.asset, hosting.seller);
+    }
     wire::UndeliverableRecord mark;
     mark.set_since_ms(context.time.value);
     store(overlay, keys::undeliverable(hosting.asset, hosting.seller), mark);

@@ -4,7 +4,7 @@
 #include "contracts/core/operations.h"
 #include "contracts/core/records.h"
 #include "contracts/gate/hosting.h"
-#include "ledger/model/edition_keys.h"
+#include "contracts/rights/delivery_stops.h"
 #include "ledger/model/hosting_keys.h"
 
 namespace sanquan::contracts {
@@ -38,10 +38,7 @@ Outcome HostAssetContract::apply(const Checked<Operation>& stage, Overlay& overl
     store(overlay, keys::hosted(operation.host(), operation.asset(), context.sender), hosted);
 
     // The mark was about the server before this one.
-    if (const Bytes mark = keys::undeliverable(operation.asset(), context.sender);
-        exists(overlay, mark)) {
-        overlay.erase(mark);
-    }
+    clear_undeliverable(overlay, context, operation.asset(), context.sender);
     return outcome;
 }
 

@@ -4,6 +4,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <string>
+#include <utility>
 
 #include "contracts/assets/edition_log.h"
 #include "contracts/core/explain.h"
@@ -96,8 +97,38 @@ IncludedEditions IncludedEditions::all(TimeMs since) {
     return included;
 }
 
+// An edition whose price went back does not open afterwards.
+bool IncludedEditions::DatedPurchase::keeps(const ReadView& view,
+                                            const wire::EditionRecord& edition) const {
+    return plan.includes(view, edition) &&
+           (!returned || !returned->was_given_up(view, edition) ||
+            !returned->was_given_up(view, original_of(view, edition)));
+}
+
+void IncludedEditions::add_dated_order(const ReadView& view, const Context& now,
+                                       const wire::OrderRecord& order) {
+    purchases_.push_back(
+        {.ordered_ms = order.placed_ms(), .ordered = ordered_original(view, now, order)});
+    DatedPurchase purchase{.plan = DatedPlan(view, now, order)};
+    if (!order.usage_grant().empty()) {
+        purchase.ended_ms = ended_early_at(view, order);
+    }
+    const auto deposit = or_blank(find_deposit(view, order.id()));
+    if (deposit->status() == wire::DEPOSIT_DISPUTED) {
+        purchase.paused_ms = complained_at(view, order).value;
+    } else if (deposit->closed_ms() != 0 && !deposit->refunded().amount().empty() &&
+               purchase.ended_ms == UINT64_MAX) {
+        purchase.returned.emplace(view, now, order);
+    }
+    dated_.push_back(std::move(purchase));
+}
+
 void IncludedEditions::add_order(const ReadView& view, const Context& now,
                                  const wire::OrderRecord& order) {
+    if (follows_dates(view, order.id())) {
+        add_dated_order(view, now, order);
+        return;
+    }
     const std::uint64_t placed = order.placed_ms();
     const auto record = plan_of(view, order.listing());
     const std::uint64_t history = record->plan().history_ms();
@@ -199,6 +230,14 @@ Verdict IncludedEditions::check(const ReadView& view, const wire::EditionRecord&
             return kPass;
         }
         code = Code::kSubscriptionDisputed;
+    }
+    for (const DatedPurchase& purchase : dated_) {
+        if (appeared < purchase.ended_ms && purchase.keeps(view, edition)) {
+            if (appeared <= purchase.paused_ms) {
+                return kPass;
+            }
+            code = Code::kSubscriptionDisputed;
+        }
     }
     return refuse(code, {fact("edition", std::uint64_t{edition.number()})});
 }

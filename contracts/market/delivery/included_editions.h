@@ -1,7 +1,7 @@
 // Which editions a licence includes. No block depends on this: sellers' servers ask through /v1/access. Pure.
 //
 //  1. Every licence includes the edition that was newest at its order, and a plan may add earlier ones.
-//  2. A subscription includes those that appear in its span, and late ones for the periods that it is owed (deposits/account.h).
+//  2. Dates decide which (dated_plan.h). An order from before rules version 6 goes by the time at which they appeared.
 //  3. A correction is included with the edition that it corrects.
 //  4. What was withdrawn or corrected before the order is not included.
 //  5. A renewal includes all that the licence before it does, unless that has ended early.
@@ -9,10 +9,13 @@
 #pragma once
 
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <vector>
 
 #include "contracts/core/contract.h"
+#include "contracts/market/delivery/dated_plan.h"
+#include "contracts/market/deposits/weeks.h"
 #include "contracts/rights/stops.h"
 #include "ledger/codec/edition.pb.h"
 #include "ledger/codec/state_market.pb.h"
@@ -47,9 +50,20 @@ class IncludedEditions {
         std::uint32_t ordered = 0;     // the original of the edition that was newest
         Span dates = {0, UINT64_MAX};  // of those editions
     };
+    // The same for an order that follows_dates.
+    struct DatedPurchase {
+        DatedPlan plan;
+        std::uint64_t ended_ms = UINT64_MAX;
+        std::uint64_t paused_ms = UINT64_MAX;
+        std::optional<Weeks> returned = std::nullopt;  // once its deposit has closed with a refund
+
+        [[nodiscard]] bool keeps(const ReadView& view, const wire::EditionRecord& edition) const;
+    };
+    void add_dated_order(const ReadView& view, const Context& now, const wire::OrderRecord& order);
     void add_order(const ReadView& view, const Context& now, const wire::OrderRecord& order);
 
     std::vector<Purchase> purchases_;
+    std::vector<DatedPurchase> dated_;
 };
 
 }  // namespace sanquan::contracts

@@ -1,4 +1,5 @@
-// ReportDelivery: a seller's server or host says whether it can deliver an asset. The mark warns buyers and the seller, and binds nobody.
+// ReportDelivery: a seller's server or host says whether it can deliver an asset. The mark warns buyers and the seller, and
+// pauses the weeks of subscribers (deposits/weeks.h).
 #include <string>
 
 #include "contracts/core/explain.h"
@@ -7,6 +8,7 @@
 #include "contracts/gate/hosting.h"
 #include "contracts/rights/asset_records.h"
 #include "contracts/rights/asset_rules.h"
+#include "contracts/rights/delivery_stops.h"
 #include "ledger/model/edition_keys.h"
 #include "ledger/model/state_keys.h"
 
@@ -41,8 +43,8 @@ Outcome ReportDeliveryContract::apply(const Checked<Operation>& stage, Overlay& 
         mark.set_since_ms(earlier ? earlier->since_ms() : context.time.value);
         mark.set_edition(operation.edition());
         store(overlay, key, mark);
-    } else if (earlier) {
-        overlay.erase(key);
+    } else {
+        clear_undeliverable(overlay, context, operation.asset(), seller);
     }
     return {operation.asset(), {fact("failing", operation.failing() ? "yes" : "no")}};
 }

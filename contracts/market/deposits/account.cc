@@ -9,6 +9,7 @@
 #include "contracts/core/records.h"
 #include "contracts/core/rules.h"
 #include "contracts/market/deposits/escrow.h"
+#include "contracts/market/deposits/owed_periods.h"
 #include "contracts/market/listings/plans.h"
 #include "contracts/market/market_rules.h"
 #include "contracts/market/orders/fixed_terms.h"
@@ -219,10 +220,14 @@ void add_stops_of_newest(const ReadView& view, const std::string& code, std::uin
 }
 
 std::uint64_t stopped_within(const ReadView& view, const Context& context,
-                             const wire::OrderRecord& order, Span run) {
+                             const wire::OrderRecord& order, Span run, TimeMs seen_by) {
     const auto licence = peek_existing<tables::Grant>(view, order.usage_grant());
     Spans stops = stopped_spans(view, context, order.usage_grant(), *licence);
-    add_stops_of_newest(view, order.asset(), run.from, stops);
+    if (follows_dates(view, order.id())) {
+        add_spans(owed_time(view, context, order, seen_by).unearned, stops);
+    } else {
+        add_stops_of_newest(view, order.asset(), run.from, stops);
+    }
     std::erase_if(stops, [](const Span& stop) { return stop.from >= stop.until; });
     std::ranges::sort(stops, {}, &Span::from);
     std::uint64_t stopped = 0;
@@ -234,15 +239,88 @@ std::uint64_t stopped_within(const ReadView& view, const Context& context,
 }
 
 Reckoning reckon_by_time(const ReadView& view, const Context& context,
-                         const wire::OrderRecord& order, Span span, TimeMs before) {
+                         const wire::OrderRecord& order, Span span, TimeMs before, TimeMs seen_by) {
     const Span run{span.from,
                    std::clamp(std::min(context.time, before).value, span.from, span.until)};
-    const std::uint64_t stopped = stopped_within(view, context, order, run);
+    const std::uint64_t stopped = stopped_within(view, context, order, run, seen_by);
     const auto price_of = [&](std::uint64_t ms) {
         return fraction_of(amount_of(order.price()), ms, span.until - span.from);
     };
     const Amount earned = price_of(run.until - run.from - stopped);
     return {.earned = earned, .missed = excess_of(price_of(run.until - run.from), earned)};
+}
+
+// For each period, the milliseconds that it stands for.
+struct PeriodTally {
+    std::map<std::uint64_t, std::uint64_t> obtained = {};
+    std::map<std::uint64_t, std::uint64_t> waiting = {};  // for an office, so they are not missed
+    bool is_over = false;
+};
+
+PeriodTally tally_before_6(const ReadView& view, const Context& context,
+                           const wire::OrderRecord& order, TimeMs before) {
+    const TimeMs end = late_editions_end(view, context, order);
+    const TimeMs until = std::min({before, end, obtainable_before(view, context, order)});
+    return {.obtained = obtained_periods(view, context, order, until),
+            .is_over = context.time >= end};
+}
+
+PeriodTally tally_by_weeks(const ReadView& view, const Context& context,
+                           const wire::OrderRecord& order, TimeMs before, TimeMs seen_by) {
+    const auto account = find_account(view, order.id());
+    const Span paid = dates_paid_for(*account);
+    const std::uint64_t lead = paid.from - std::min(paid.from, account->from_ms());
+    PeriodTally tally{.is_over = or_blank(find_deposit(view, order.id()))->closed_ms() != 0};
+    for (const auto& [number, period] : owed_periods(view, context, order)) {
+        const Span dates = dates_of_period(account->calendar(), number);
+        // A delivered edition from before the owed periods counts as one, or that of a dead series would be free.
+        const bool is_extra = dates.until <= paid.from && !account->repeats_edition();
+        const std::uint64_t ms = is_extra ? dates.until - dates.from : common_ms(dates, paid);
+        // SECURITY: no period earns before its turn, or a seller could fill them all and then sell the series.
+        const std::uint64_t turn = dates.from - std::min(dates.from, lead);
+        if (ms != 0 && period.awaits_office()) {
+            tally.waiting[number] = ms;
+        } else if (ms != 0 && period.earns() && period.week.ends_ms <= seen_by.value &&
+                   std::max(period.appeared_ms, turn) < before.value) {
+            tally.obtained[number] = ms;
+        }
+    }
+    return tally;
+}
+
+Reckoning reckon_seen(const ReadView& view, const Context& context, const wire::OrderRecord& order,
+                 TimeMs before, TimeMs seen_by) {
+    const auto account = find_account(view, order.id());
+    const wire::Calendar& calendar = account->calendar();
+    const Span paid = dates_paid_for(*account);
+    const PeriodSum owed = promised_within(view, calendar, paid);
+    if (owed.ms == 0) {
+        return reckon_by_time(view, context, order, {account->from_ms(), account->until_ms()},
+                              before, seen_by);
+    }
+    PeriodTally tally = follows_dates(view, order.id())
+                            ? tally_by_weeks(view, context, order, before, seen_by)
+                            : tally_before_6(view, context, order, before);
+    const std::uint64_t in_grace = first_period_in_grace(view, calendar, context.time);
+    const Span due{paid.from, std::min(paid.until, period_begin(calendar, in_grace).value)};
+    PeriodSum missed = tally.is_over ? owed : promised_within(view, calendar, due);
+    PeriodSum obtained;
+    for (const auto& [period, ms] : tally.obtained) {
+        obtained = {obtained.periods + 1, obtained.ms + ms};
+    }
+    tally.obtained.merge(tally.waiting);
+    for (const auto& [period, ms] : tally.obtained) {
+        if (tally.is_over || period < in_grace) {
+            missed.periods -= std::min<std::uint64_t>(missed.periods, 1);
+            missed.ms -= std::min(missed.ms, ms);
+        }
+    }
+    const Amount price = amount_of(order.price());
+    return {.earned = fraction_of(price, obtained.ms, owed.ms),
+            .missed = excess_of(price, fraction_of(price, owed.ms - missed.ms, owed.ms)),
+            .periods_owed = owed.periods,
+            .periods_obtained = std::min(obtained.periods, owed.periods),
+            .periods_missed = missed.ms == 0 ? 0 : missed.periods};
 }
 
 }  // namespace
@@ -293,34 +371,19 @@ TimeMs obtainable_before(const ReadView& view, const Context& context,
 
 Reckoning reckon(const ReadView& view, const Context& context, const wire::OrderRecord& order,
                  TimeMs before) {
+    return reckon_seen(view, context, order, before, TimeMs{kUntilDecided});
+}
+
+Amount seen_price(const ReadView& view, const Context& context, const wire::OrderRecord& order,
+                  TimeMs moment) {
+    return reckon_seen(view, context, order, TimeMs{moment.value + 1}, moment).earned;
+}
+
+TimeMs weeks_end(const ReadView& view, const Context& context, const wire::OrderRecord& order) {
     const auto account = find_account(view, order.id());
-    const wire::Calendar& calendar = account->calendar();
-    const Span paid = dates_paid_for(*account);
-    const PeriodSum owed = promised_within(view, calendar, paid);
-    if (owed.ms == 0) {
-        return reckon_by_time(view, context, order, {account->from_ms(), account->until_ms()},
-                              before);
-    }
-    const TimeMs end = late_editions_end(view, context, order);
-    const bool is_over = context.time >= end;
-    const std::uint64_t in_grace = first_period_in_grace(view, calendar, context.time);
-    const Span due{paid.from, std::min(paid.until, period_begin(calendar, in_grace).value)};
-    PeriodSum missed = is_over ? owed : promised_within(view, calendar, due);
-    PeriodSum obtained;
-    const TimeMs until = std::min({before, end, obtainable_before(view, context, order)});
-    for (const auto& [period, ms] : obtained_periods(view, context, order, until)) {
-        obtained = {obtained.periods + 1, obtained.ms + ms};
-        if (is_over || period < in_grace) {
-            missed.periods -= std::min<std::uint64_t>(missed.periods, 1);
-            missed.ms -= std::min(missed.ms, ms);
-        }
-    }
-    const Amount price = amount_of(order.price());
-    return {.earned = fraction_of(price, obtained.ms, owed.ms),
-            .missed = excess_of(price, fraction_of(price, owed.ms - missed.ms, owed.ms)),
-            .periods_owed = owed.periods,
-            .periods_obtained = std::min(obtained.periods, owed.periods),
-            .periods_missed = missed.ms == 0 ? 0 : missed.periods};
+    return TimeMs{promised_within(view, account->calendar(), dates_paid_for(*account)).ms == 0
+                      ? owed_time(view, context, order, context.time).awaited_ms
+                      : owed_periods_end(view, context, order)};
 }
 
 std::uint64_t time_to_look_ms(const ReadView& view, const Context& context,

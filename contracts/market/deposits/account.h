@@ -1,10 +1,12 @@
 // One account: a subscriber pays for what it could obtain. Pure.
 //
-//  1. An order is owed one term of promised periods, and gets the editions that appear in its span (orders/fixed_terms.h).
-//  2. Each owed period with an obtainable edition earns its part of the price. Where the seller's dates lag, each new
-//     period that appears in the span earns one instead. An irregular series earns by the time that was not stopped.
-//  3. What is earned is released month by month, and is then beyond complaint. The rest goes back when the licence ends.
+//  1. An order is owed one term of promised periods (orders/fixed_terms.h).
+//  2. Each of them earns its part of the price when an edition of it has had its week (owed_periods.h). An irregular series
+//     earns by the time that was not stopped.
+//  3. What is earned is released month by month, and is then beyond complaint. The rest goes back after the last week.
 //  4. Refunds and rulings count towards what goes back.
+//
+// An order of rules version 5 has no weeks. Its periods earn as soon as they appear in its span, and it ends with its licence.
 //
 // This file reckons, account_payouts.h moves the money, and delivery/included_editions.h answers for access.
 // Every function needs a settled order with a span.
@@ -51,6 +53,14 @@ struct Reckoning {
 Reckoning reckon(const ReadView& view, const Context& context, const wire::OrderRecord& order,
                  TimeMs before = TimeMs{kUntilDecided});
 
+// The price of the editions that have had their week by that moment. The order follows_dates, here and in weeks_end.
+Amount seen_price(const ReadView& view, const Context& context, const wire::OrderRecord& order,
+                  TimeMs moment);
+
+// When nothing more can earn; kUntilDecided while an edition waits for an office.
+TimeMs weeks_end(const ReadView& view, const Context& context, const wire::OrderRecord& order);
+
+// For an order of rules version 5.
 // SECURITY: the seller of a dead series could fill every period with junk, and draw the money before the buyer has looked.
 // So this is a quarter of a month if, in that time before `moment`, periods were earned at more than twice the usual pace. Else 0.
 std::uint64_t time_to_look_ms(const ReadView& view, const Context& context,

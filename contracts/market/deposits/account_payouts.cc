@@ -33,10 +33,14 @@ Amount released_by(const ReadView& view, const Context& context, const wire::Ord
         excess_of(fraction_of(amount_of(order.price()), run - (run % step_ms), term),
                   amount_of(account->awarded()));
     const Amount released = amount_of(account->released());
-    const TimeMs after{std::min(moment, context.time).value + 1};
-    return passed <= released
-               ? released
-               : std::clamp(reckon(view, context, order, after).earned, released, passed);
+    if (passed <= released) {
+        return released;
+    }
+    const TimeMs seen = std::min(moment, context.time);
+    return std::clamp(follows_dates(view, order.id())
+                          ? seen_price(view, context, order, seen)
+                          : reckon(view, context, order, TimeMs{seen.value + 1}).earned,
+                      released, passed);
 }
 
 // A complaint fixes the sum. Otherwise editions that pause for the buyer would earn the disputed months.
@@ -44,7 +48,7 @@ Amount released_now(const ReadView& view, const Context& context, const wire::Or
     if (deposit_status(view, order.id()) == wire::DEPOSIT_DISPUTED) {
         return amount_of(find_account(view, order.id())->released());
     }
-    const std::uint64_t look = time_to_look_ms(view, context, order, context.time);
+    const std::uint64_t look = follows_dates(view, order.id()) ? 0 : time_to_look_ms(view, context, order, context.time);
     const TimeMs seen{context.time.value - std::min(context.time.value, look)};
     return released_by(view, context, order, std::min(seen, licence_lost_at(view, context, order)),
                        parameter(view, context, Parameter::kSubscriptionMonthMs));

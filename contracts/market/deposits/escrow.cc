@@ -12,6 +12,7 @@
 #include "contracts/market/deposits/account.h"
 #include "contracts/market/deposits/account_payouts.h"
 #include "contracts/market/deposits/deposit_payouts.h"
+#include "contracts/market/deposits/weeks.h"
 #include "contracts/market/disputes/disputes.h"
 #include "contracts/market/listings/fair_split.h"
 #include "contracts/market/listings/plans.h"
@@ -210,7 +211,9 @@ bool settle_by_account(Overlay& overlay, const Context& context, const wire::Ord
     const bool ends_early = refund_basis_points == kBasisPointsWhole;
     if (deposit.status() == wire::DEPOSIT_DISPUTED) {
         award_from_account(overlay, context, order, deposit, refund_basis_points, facts);
-        if (refund_basis_points == 0) {
+        if (follows_dates(overlay, order.id())) {
+            note_complaint_pause(overlay, context, order);
+        } else if (refund_basis_points == 0) {
             reopen_for_paused_editions(overlay, context, order);
         }
         return ends_early;
@@ -258,6 +261,13 @@ std::uint64_t priced_calls_end(const ReadView& view, const Context& context,
     }
     const auto revocation = peek<tables::Revocation>(view, keys::listing(order.listing()));
     return revocation && revocation->by() != order.buyer() ? revocation->final_ms() : kUntilDecided;
+}
+
+// The end of an account that follows_dates, whose licence `ends` then.
+TimeMs after_last_week(const ReadView& view, const Context& context, const wire::OrderRecord& order,
+                       TimeMs ends) {
+    const TimeMs end = std::max(ends, weeks_end(view, context, order));
+    return end.value == kUntilDecided ? end : reach_working_day(view, context, end);
 }
 
 }  // namespace
@@ -399,9 +409,28 @@ TimeMs deposit_complaints_end(const ReadView& view, const Context& context,
     if (ends.value == kUntilDecided || !find_account(view, order.id())) {
         return ends;
     }
+    if (follows_dates(view, order.id())) {
+        return after_last_week(view, context, order, ends);
+    }
     const std::uint64_t look =
         has_span(view, order.id()) ? time_to_look_ms(view, context, order, ends) : 0;
     return reach_working_day(view, context, TimeMs{ends.value + look});
+}
+
+std::uint64_t late_downloads_end(const ReadView& view, const Context& context,
+                                 const std::string& id) {
+    if (!follows_dates(view, id) || !is_running(deposit_status(view, id))) {
+        return 0;
+    }
+    const auto order = peek_order(view, id).record;
+    if (licence_of_deposit(view, *order)->revoked_ms() != 0 ||
+        context.time < deposit_term_end(view, context, *order)) {
+        return 0;
+    }
+    const std::uint64_t end = deposit_status(view, id) == wire::DEPOSIT_DISPUTED
+                                  ? kUntilDecided
+                                  : deposit_complaints_end(view, context, *order).value;
+    return context.time.value < end ? end : 0;
 }
 
 DepositFate deposit_fate(const ReadView& view, const Context& context,
@@ -427,7 +456,8 @@ DepositFate deposit_fate(const ReadView& view, const Context& context,
     }
     // A stop may never end, and the price of the missed periods must not wait for that.
     if (ends.value == kUntilDecided && has_span(view, order.id())) {
-        return {0, TimeMs{licence_of_deposit(view, order)->valid_until_ms()}};
+        const TimeMs plain{licence_of_deposit(view, order)->valid_until_ms()};
+        return {0, follows_dates(view, order.id()) ? after_last_week(view, context, order, plain) : plain};
     }
     if (ends.value == kUntilDecided && context.has(Change::kOrdersHaveAccounts) &&
         licence_of_deposit(view, order)->revoked_ms() != 0 && find_account(view, order.id())) {

@@ -56,9 +56,14 @@ void advance_from_deposit(Overlay& overlay, const Context& context, const wire::
 TimeMs deposit_term_end(const ReadView& view, const Context& context,
                         const wire::OrderRecord& order);
 
-// The last moment to complain about the deposit: that end, which reaches a working day from rules version 5 on.
+// The last moment to complain about the deposit: that end or that of a subscription's last week (weeks.h).
+// It reaches a working day from rules version 5 on.
 TimeMs deposit_complaints_end(const ReadView& view, const Context& context,
                               const wire::OrderRecord& order);
+
+// A subscriber can download for as long as it can complain. 0 unless the licence of the order `id` has expired, and that time runs.
+std::uint64_t late_downloads_end(const ReadView& view, const Context& context,
+                                 const std::string& id);
 
 // When a revocation, or an office's ruling on the asset, took the licence away. kUntilDecided if none did.
 TimeMs licence_lost_at(const ReadView& view, const Context& context,

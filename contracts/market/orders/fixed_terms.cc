@@ -5,6 +5,7 @@
 
 #include "contracts/core/checks.h"
 #include "contracts/core/records.h"
+#include "contracts/core/rules.h"
 #include "contracts/market/listings/plans.h"
 #include "contracts/market/market_rules.h"
 #include "contracts/market/orders/holding.h"
@@ -104,13 +105,20 @@ bool has_span(const ReadView& view, std::string_view order) {
     return or_blank(find_account(view, order))->until_ms() != 0;
 }
 
+bool follows_dates(const ReadView& view, std::string_view order) {
+    return or_blank(find_account(view, order))->week_ms() != 0;
+}
+
 void fix_terms(Overlay& overlay, const Context& context, const wire::OrderRecord& order,
                const wire::PlaceOrder& placed) {
     if (!context.has(Change::kOrdersHaveAccounts)) {
         return;
     }
-    const bool subscribes = plan_of(overlay, order.listing())->plan().subscription();
-    if (!subscribes && placed.renews().empty() && placed.negotiation().empty() &&
+    const auto record = plan_of(overlay, order.listing());
+    const bool subscribes = record->plan().subscription();
+    const bool is_dated =
+        context.has(Change::kDatesAndWeeks) && (subscribes || record->plan().history_ms() != 0);
+    if (!subscribes && !is_dated && placed.renews().empty() && placed.negotiation().empty() &&
         !(order.has_price() && find_call_offer(overlay, order.listing()))) {
         return;
     }
@@ -119,6 +127,9 @@ void fix_terms(Overlay& overlay, const Context& context, const wire::OrderRecord
     account.set_seller(order.seller());
     account.set_exchange(order.exchange());
     account.set_priced_ms(moment_of_vat(overlay, order, placed.negotiation()));
+    if (is_dated) {
+        account.set_week_ms(parameter(overlay, context, Parameter::kSubscriptionWeekMs));
+    }
     if (subscribes) {
         const auto place = holding_record(overlay, order.id());
         const std::uint64_t term = listing_of(overlay, order)->terms().licence_term_ms();

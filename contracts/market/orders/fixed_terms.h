@@ -18,6 +18,9 @@ Shared<wire::OrderAccountRecord> find_account(const ReadView& view, std::string_
 // Whether the order is a subscription that has fixed its span.
 bool has_span(const ReadView& view, std::string_view order);
 
+// Whether the order has a span or a history, and was placed under the rules of delivery/dated_plan.h and deposits/weeks.h.
+bool follows_dates(const ReadView& view, std::string_view order);
+
 // Writes the record of an order that was just placed and has joined its holding, if it needs one.
 void fix_terms(Overlay& overlay, const Context& context, const wire::OrderRecord& order,
                const wire::PlaceOrder& placed);

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "contracts/core/records.h"
+#include "contracts/market/deposits/escrow.h"
 #include "contracts/market/listings/plans.h"
 #include "contracts/rights/succession.h"
 #include "ledger/codec/json_format.h"
@@ -75,8 +76,14 @@ std::optional<json::object> holding_json(const ReadView& view, const contracts::
     }
     json::array licences;
     bool is_running = false;
+    std::uint64_t downloads_end = 0;
     for (const contracts::HeldLicence& licence : holding.licences) {
-        licences.emplace_back(held_licence_json(view, licence));
+        json::object held = held_licence_json(view, licence);
+        if (const std::uint64_t end = contracts::late_downloads_end(view, now, licence.order); end != 0) {
+            held["downloads_until_ms"] = std::to_string(end);
+            downloads_end = std::max(downloads_end, end);
+        }
+        licences.emplace_back(std::move(held));
         is_running = is_running || is_running_licence(licence, now.time);
     }
     const auto latest =
@@ -93,6 +100,9 @@ std::optional<json::object> holding_json(const ReadView& view, const contracts::
                              contracts::plan_of(view, latest->listing)->plan().subscription()}};
     if (holding.editions_until_ms != 0) {
         shown["editions_until_ms"] = std::to_string(holding.editions_until_ms);
+    }
+    if (downloads_end != 0) {
+        shown["downloads_until_ms"] = std::to_string(downloads_end);
     }
     add_uses_left(holding.uses_left, shown);
     shown["licences"] = std::move(licences);

@@ -160,6 +160,7 @@ constexpr KeyPattern kKeyPatterns[] = {
     {"stops/organisation/PARTY", SecretPart::kNeither},
     {"stops/service/PARTY", SecretPart::kNeither},
     {"stops/undeliverable/ASSET/PARTY", SecretPart::kKey},
+    {"stops/undeliverable/ASSET/PARTY/marked", SecretPart::kKey},
     {"succession/ASSET", SecretPart::kDigest},
     {"team/PARTY", SecretPart::kDigest},
     {"team-key/*", SecretPart::kDigest},

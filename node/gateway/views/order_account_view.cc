@@ -5,6 +5,7 @@
 
 #include "contracts/core/checks.h"
 #include "contracts/core/records.h"
+#include "contracts/market/delivery/dated_plan.h"
 #include "contracts/market/deposits/account.h"
 #include "contracts/market/deposits/escrow.h"
 #include "contracts/market/orders/fixed_terms.h"
@@ -23,6 +24,23 @@ Amount price_as_ordered(const ReadView& view, const wire::OrderRecord& order) {
                     contracts::amount_of(contracts::or_blank(dispute)->price()));
 }
 
+// An end that waits for a decision is left out.
+void add_week_and_deadlines(const ReadView& view, const contracts::Context& now,
+                            const wire::OrderRecord& order, boost::json::object& shown) {
+    const auto add = [&](const char* name, std::uint64_t ms) {
+        if (ms != contracts::kUntilDecided) {
+            shown[name] = std::to_string(ms);
+        }
+    };
+    const auto account = contracts::find_account(view, order.id());
+    const TimeMs last{std::max<std::uint64_t>(contracts::owed_dates(*account).until, 1) - 1};
+    add("week_ms", account->week_ms());
+    add("record_by_ms", contracts::DatedPlan(view, now, order).deadline(view, last));
+    if (contracts::deposit_status(view, order.id()) == wire::DEPOSIT_OPEN) {
+        add("downloads_until_ms", contracts::deposit_complaints_end(view, now, order).value);
+    }
+}
+
 // Returns what a settled subscription has earned.
 Amount add_span_and_periods(const ReadView& view, const contracts::Context& now,
                             const wire::OrderRecord& order, boost::json::object& shown) {
@@ -38,6 +56,9 @@ Amount add_span_and_periods(const ReadView& view, const contracts::Context& now,
     const TimeMs ended{revoked == 0 ? contracts::kUntilDecided : revoked};
     shown["until_ms"] =
         std::to_string(std::clamp(ended.value, account->from_ms(), account->until_ms()));
+    if (revoked == 0 && contracts::follows_dates(view, order.id())) {
+        add_week_and_deadlines(view, now, order, shown);
+    }
     const contracts::Reckoning reckoning = contracts::reckon(view, now, order, ended);
     if (reckoning.periods_owed != 0) {
         shown["periods_owed"] = reckoning.periods_owed;

@@ -39,6 +39,7 @@ export const PARAMETER_TITLES = new Map<string, [string, string]>([
   ['order.registered_content_required', ['交付内容须与登记一致', 'Deliveries must be the registered content']],
   ['order.release_ms', ['公布密钥的期限', 'Time to release the key of a sealed copy']],
   ['meter.claim_ms', ['计量账户终止后的结算期', 'Time to claim the calls of an ended meter']],
+  ['subscription.week_ms', ['订阅方查验每一版次的时间', 'Time for a subscriber to check each edition']],
   ['subscription.month_ms', ['订阅款向卖方支付的间隔', 'Time between the payouts of a subscription']],
   ['order.hold_periods', ['因异议暂扣价款的期限', 'Time for which an objection holds a price']],
   ['dispute.panel_required', ['争议须由评审组裁决', 'Only a panel decides a dispute']],

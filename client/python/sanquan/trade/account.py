@@ -12,8 +12,9 @@ from .values import optional_time_of
 class OrderAccount:
     """`paid_out`, `returned` and `held` sum to the `price`. `earned` is the price of what the buyer could obtain so far.
 
-    A subscription includes the editions that appear from `start` to `until`. `returning` goes back at its end, unless the missed
-    periods still come. An irregular series has no periods.
+    A subscription runs from `start` to `until`. `returning` goes back at its end, unless the missed
+    periods still come. An irregular series has no periods. The last period must be published by `record_by`, and the buyer can
+    download and complain until `downloads_until`.
     """
 
     price: Money
@@ -27,6 +28,8 @@ class OrderAccount:
     periods_owed: int | None
     periods_obtained: int | None
     periods_missed: int | None
+    record_by: datetime | None = None
+    downloads_until: datetime | None = None
 
 
 async def read_account(raw: answers.OrderAccount | None, currencies: Currencies) -> OrderAccount | None:
@@ -39,4 +42,5 @@ async def read_account(raw: answers.OrderAccount | None, currencies: Currencies)
     return OrderAccount(price=price, earned=earned, paid_out=paid_out, returned=returned, held=held, returning=returning,
                         start=optional_time_of(raw.get("from_ms")), until=optional_time_of(raw.get("until_ms")),
                         periods_owed=raw.get("periods_owed"), periods_obtained=raw.get("periods_obtained"),
-                        periods_missed=raw.get("periods_missed"))
+                        periods_missed=raw.get("periods_missed"), record_by=optional_time_of(raw.get("record_by_ms")),
+                        downloads_until=optional_time_of(raw.get("downloads_until_ms")))

@@ -13,7 +13,7 @@ _ALL_HISTORY = 2**64 - 1
 
 @dataclass(frozen=True)
 class Plan:
-    """A `subscription` includes the editions that appear during its term, and those of the `history` before its order.
+    """A `subscription` includes the editions that are dated in its term, and those of the `history` before its order.
 
     Each buyer gets one `trial` of an asset.
     """

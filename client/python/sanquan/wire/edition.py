@@ -148,6 +148,7 @@ class PeriodEntry(typing.TypedDict, total=False):
     since_ms: int | str
     others: list[int]
     no_data: bool
+    doubtful: bool
 
 
 class PeriodsRecord(typing.TypedDict, total=False):

@@ -60,6 +60,13 @@ class OrderAccountRecord(typing.TypedDict, total=False):
     awarded: Money
     prepaid: Money
     called_ms: int | str
+    week_ms: int | str
+    pauses: list[ComplaintPause]
+
+
+class ComplaintPause(typing.TypedDict, total=False):
+    from_ms: int | str
+    until_ms: int | str
 
 
 class PricedRecord(typing.TypedDict, total=False):

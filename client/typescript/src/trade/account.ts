@@ -14,9 +14,13 @@ export interface OrderAccount {
   held: Money;
   /** What goes back at a subscription's end, unless the missed periods still come. */
   returning: Money;
-  /** A subscription includes the editions that appear between these two. */
+  /** A subscription runs between these two. */
   start?: Date;
   until?: Date;
+  /** The last period must be published by then. */
+  recordBy?: Date;
+  /** The buyer can download and complain until then, even if the licence has expired. */
+  downloadsUntil?: Date;
   /** An irregular series has no periods. */
   periodsOwed?: number;
   periodsObtained?: number;
@@ -37,6 +41,8 @@ export async function readAccount(session: Session, raw?: api.OrderAccount): Pro
     returning: part(raw.returning),
     start: optionalTimeOf(raw.from_ms),
     until: optionalTimeOf(raw.until_ms),
+    recordBy: optionalTimeOf(raw.record_by_ms),
+    downloadsUntil: optionalTimeOf(raw.downloads_until_ms),
     periodsOwed: raw.periods_owed,
     periodsObtained: raw.periods_obtained,
     periodsMissed: raw.periods_missed,

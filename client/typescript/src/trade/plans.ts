@@ -8,7 +8,7 @@ import { type Duration, durationMs } from "./values.js";
 
 export interface Plan {
   name: string;
-  /** The licence includes the editions that appear during its term. */
+  /** The licence includes the editions that are dated in its term. */
   subscription: boolean;
   /** It also includes those that appeared this long before the order; Infinity for all. */
   historyMs: number;

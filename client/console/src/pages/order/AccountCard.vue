@@ -21,6 +21,14 @@ const sum = (part: { amount: string }) => money(part.amount || 0, account.value.
         <dt>{{ t('新版次截止', 'New editions until') }}</dt>
         <dd>{{ dateTime(account.until_ms) }}</dd>
       </template>
+      <template v-if="account.record_by_ms">
+        <dt>{{ t('末期发布截止', 'Last edition due by') }}</dt>
+        <dd>{{ dateTime(account.record_by_ms) }}</dd>
+      </template>
+      <template v-if="account.downloads_until_ms">
+        <dt>{{ t('下载与投诉截止', 'Download or complain until') }}</dt>
+        <dd>{{ dateTime(account.downloads_until_ms) }}</dd>
+      </template>
       <template v-if="account.periods_owed">
         <dt>{{ t('已交期数', 'Periods delivered') }}</dt>
         <dd>{{ count(account.periods_obtained ?? 0) }} / {{ count(account.periods_owed) }}</dd>

@@ -13,12 +13,13 @@ export function depositSteps(deposit: api.Deposit, account?: api.OrderAccount): 
     );
     return [{ title: t('结清余款', 'Payment of the rest'), ms: term_ends_ms, detail }];
   }
-  if (subscription && !hasPassed(term_ends_ms)) {
+  const complaintsEnd = account?.week_ms ? account.downloads_until_ms : term_ends_ms;
+  if (subscription && !(complaintsEnd && hasPassed(complaintsEnd))) {
     const detail = t(
       `价款按月付给卖方。版次中断或不符合约定的，买方可就余额 ${left} 投诉。`,
       `The seller is paid month by month. If editions stop or are wrong, the buyer can complain about the ${left} that is left.`,
     );
-    return [{ title: t('接收版次，或投诉', 'Receive editions, or complain'), ms: term_ends_ms, detail }];
+    return [{ title: t('接收版次，或投诉', 'Receive editions, or complain'), ms: complaintsEnd, detail }];
   }
   const unserved = subscription
     ? t('未获交付部分的价款退回买方。', 'What was paid for editions that never came goes back to the buyer.')

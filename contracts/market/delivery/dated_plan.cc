@@ -1,0 +1,93 @@
+#include "contracts/market/delivery/dated_plan.h"
+
+#include <algorithm>
+#include <cstdint>
+
+#include "contracts/market/deposits/account.h"
+#include "contracts/market/listings/plans.h"
+#include "contracts/market/orders/fixed_terms.h"
+#include "contracts/market/orders/holding.h"
+#include "contracts/rights/calendar.h"
+#include "contracts/rights/clock.h"
+#include "contracts/rights/editions.h"
+
+namespace sanquan::contracts {
+namespace {
+
+// BOUND: a quarter. The price of a missed period waits this long for a seller whose dates lag.
+constexpr std::uint64_t kLaggingWeeksMax = 13;
+
+}  // namespace
+
+DatedPlan::DatedPlan(const ReadView& view, const Context& context, const wire::OrderRecord& order)
+    : account_(find_account(view, order.id())),
+      placed_ms_(order.placed_ms()),
+      history_ms_(plan_of(view, order.listing())->plan().history_ms()) {
+    const auto place = holding_record(view, order.id());
+    TimeMs dated{placed_ms_};
+    TimeMs recorded = dated;
+    if (const auto edition = find_edition(view, order.asset(), std::max(place->edition(), 1U))) {
+        delivered_ = edition->original();
+        dated = edition_moment(view, *edition);
+        recorded = TimeMs{original_of(view, *edition).recorded_ms()};
+    }
+    if (account_->until_ms() == 0 || order.usage_grant().empty()) {
+        return;
+    }
+    stops_ = stopped_spans(view, context, order.usage_grant(),
+                           *peek_existing<tables::Grant>(view, order.usage_grant()));
+    // An order of earlier rules ends by the time of upload, so its renewal begins like a first order and leaves no gap.
+    const bool continues = !place->renews().empty() && follows_dates(view, place->renews());
+    new_from_ms_ = place->renews().empty() ? std::min(dated.value + 1, placed_ms_) : 0;
+    dates_ = {account_->from_ms(), account_->until_ms()};
+    const wire::Calendar& calendar = account_->calendar();
+    if (!has_periods(calendar)) {
+        dates_.from = continues ? dates_.from : std::min(dates_.from, dated.value);
+        return;
+    }
+    const Span owed = owed_dates(*account_);
+    const std::uint64_t first = period_begin(calendar, account_->first_period()).value;
+    dates_ = {std::min({dates_.from, owed.from, continues ? owed.from : first}),
+              std::max(dates_.until, owed.until)};
+    const std::uint64_t usual = period_begin(calendar, period_at(calendar, dated) + 1).value;
+    const std::uint64_t actual = period_begin(calendar, period_at(calendar, recorded)).value;
+    lag_ms_ = std::min(actual - std::min(actual, usual), kLaggingWeeksMax * account_->week_ms());
+}
+
+std::uint64_t DatedPlan::plain_deadline(const ReadView& view, TimeMs dated) const {
+    if (account_->until_ms() == 0) {
+        return placed_ms_ + 1;  // the price is paid at once, for what the buyer can inspect
+    }
+    const wire::Calendar& calendar = account_->calendar();
+    const TimeMs due =
+        has_periods(calendar) ? period_due(view, calendar, period_at(calendar, dated)) : TimeMs{};
+    return std::max(account_->until_ms() + account_->week_ms(), due.value + lag_ms_);
+}
+
+std::uint64_t DatedPlan::deadline(const ReadView& view, TimeMs dated) const {
+    return end_after({account_->from_ms(), plain_deadline(view, dated)}, stops_);
+}
+
+bool DatedPlan::includes(const ReadView& view, const wire::EditionRecord& edition) const {
+    const auto precedes_order = [&](std::uint64_t ms) { return ms != 0 && ms < placed_ms_; };
+    if (precedes_order(edition.withdrawn_ms()) || precedes_order(edition.replaced_ms())) {
+        return false;
+    }
+    if (edition.original() == delivered_) {
+        return true;
+    }
+    const wire::EditionRecord original = original_of(view, edition);
+    const TimeMs dated = edition_moment(view, original);
+    const bool is_in_periods =
+        dates_.from <= dated.value && dated.value < dates_.until &&
+        (dated.value >= new_from_ms_ || !precedes_order(original.published_ms()));
+    // A forecast that was out at the order belongs to the history too.
+    const std::uint64_t rank = std::min(dated.value, original.recorded_ms());
+    const bool is_in_history =
+        history_ms_ != 0 && rank <= placed_ms_ && placed_ms_ - rank <= history_ms_;
+    return (is_in_periods || is_in_history) &&
+           (original.recorded_ms() < account_->until_ms() ||
+            original.recorded_ms() < deadline(view, dated));
+}
+
+}  // namespace sanquan::contracts
