@@ -783,6 +783,7 @@ paths:
       summary: The cases that an office can decide, or the steps that a seller has left
       description: A page may be short or empty although more follow.
       parameters:
+        - {name: renewals, in: query, schema: {type: boolean, default: false}, description: "Adds the certificates and reviews that /v1/waiting asks the office to renew"}
         - {name: part, in: query, schema: {type: string, enum: [office, seller], default: office}}
         - {name: asset, in: query, description: "only the office's case of this asset", schema: {type: string}}
         - {name: listing, in: query, description: "only the office's case of this listing", schema: {type: string}}
@@ -3603,6 +3604,7 @@ components:
       type: object
       required: [id, grant, state, rests_on]
       properties:
+        blocked_by: {type: string, description: "Why the holder gets no data although `state` is OK, such as CONTENT_WITHDRAWN. Proofs do not cover it"}
         id: {type: string}
         grant: {$ref: "#/components/schemas/GrantRecord"}
         state: {type: string, description: "OK, or the code that says why it cannot be used"}
@@ -3928,6 +3930,7 @@ components:
         title: {$ref: "#/components/schemas/Text"}
         until_ms: {$ref: "#/components/schemas/Number64", description: "When the last licence ends"}
         running: {type: boolean, description: "A licence has neither ended nor been used up"}
+        blocked_by: {type: string, description: "The code of what bars every such licence now, such as CONTENT_WITHDRAWN"}
         uses_left: {$ref: "#/components/schemas/Number64", description: "If all running licences count uses"}
         renews: {type: string, description: "The order that a renewal names; empty if there is none"}
         listing: {type: string, description: "That order's listing, or its successor"}
@@ -3977,6 +3980,7 @@ components:
         content: {$ref: "#/components/schemas/Hex"}
         edition: {type: integer}
         owed: {type: boolean, description: "The seller has the file on sale, or has sold it and a licence still runs"}
+        erase: {type: array, items: {$ref: "#/components/schemas/Hex"}, description: "Contents that the host deletes after a withdrawal of consent, whatever `code` is"}
         editions: {type: integer, description: "How many are on record"}
         sample: {$ref: "#/components/schemas/Hex", description: "The digest that the owners have consented to; may be empty"}
         undeliverable: {$ref: "#/components/schemas/UndeliverableRecord"}
@@ -4082,7 +4086,8 @@ components:
         statement: {type: string, description: "Ending it withdraws the party's access"}
         since_ms: {$ref: "#/components/schemas/Number64"}
         until_ms: {$ref: "#/components/schemas/Number64"}
-        running: {type: boolean}
+        running: {type: boolean, description: "A recipient needs both the consent and a usable licence"}
+        blocked_by: {type: string, description: "The code of what bars a licence that has not ended"}
         ended_ms: {$ref: "#/components/schemas/Number64"}
         end_reason: {type: string}
         withdrawal: {type: array, items: {$ref: "#/components/schemas/Operation"}, description: "For the owners, while a recipient's consent runs: what to sign to end its access"}
@@ -4330,6 +4335,14 @@ components:
         holders: {type: array, items: {$ref: "#/components/schemas/TracedHolder"}, description: "One for each right that has not ended"}
         holders_hidden: {type: boolean, description: "The caller may not see other holders, if there are any"}
         holders_left_off: {type: boolean}
+        deletions: {type: array, items: {$ref: "#/components/schemas/OwedDeletion"}, description: "After a withdrawal of consent: the present and former holders that the caller may see"}
+    OwedDeletion:
+      type: object
+      required: [holder, due_ms]
+      properties:
+        holder: {type: string}
+        due_ms: {$ref: "#/components/schemas/Number64"}
+        confirmed_ms: {$ref: "#/components/schemas/Number64", description: "When the holder signed `copy-deletion`"}
     TracedHolder:
       type: object
       required: [holder, grant, basis, from_ms, until_ms]

@@ -8,6 +8,21 @@ components:
       properties:
         quota: {type: integer}
         used: {type: integer}
+    HostsFilePage:
+      description: GET /v1/uploads/SELLER, as far as it lists the files
+      type: object
+      required: [files, next_cursor]
+      properties:
+        files: {type: array, items: {$ref: "#/components/schemas/HostsFile"}}
+        next_cursor: {type: string}
+    HostsFile:
+      type: object
+      required: [asset, content, kind, size]
+      properties:
+        asset: {type: string}
+        content: {type: string}
+        kind: {type: string, enum: [file, sample, unfinished]}
+        size: {type: integer}
     UploadAnswer:
       description: POST /v1/uploads/SELLER/files/…. The next piece begins at `received`.
       type: object

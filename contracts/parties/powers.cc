@@ -58,6 +58,7 @@ constexpr auto kForms = std::to_array<Named>({
 constexpr auto kLaterForms = std::to_array<Named>({
     {"application-answer", kSell},
     {"column-promise", kSell},
+    {"copy-deletion", kSpend | kSell},
     {"data-application", kSpend},
     {"data-inspection", kSell | kPublish | kDecide},
     {"delivery-consent", kSell},

@@ -12,6 +12,7 @@
 #include "ledger/codec/state_market.pb.h"
 #include "ledger/codec/state_party.pb.h"
 #include "ledger/codec/state_policy.pb.h"
+#include "ledger/codec/transaction.pb.h"
 #include "node/reports/figures.h"
 #include "node/reports/reports.h"
 #include "node/reports/task_query.h"
@@ -117,6 +118,8 @@ class Agenda {
 
 // Certificates, gradings, reviews, objections and grants.
 Status add_asset_duties(Agenda& agenda);
+// The renewals among those items that wait for the reader on one asset, so that `approve` offers what `waiting` lists.
+Result<std::vector<wire::Operation>> due_renewals(const Source& source, const std::string& code);
 // Listings, negotiations and orders.
 Status add_market_duties(Agenda& agenda);
 // The open complaint about this order or its deposit.
@@ -127,6 +130,8 @@ Status add_party_duties(Agenda& agenda);
 Status add_statement_duties(Agenda& agenda);
 // Applications for data, and news of provided data. Returns false for a statement about anything else.
 bool add_provision_duties(Agenda& agenda, const wire::StatementRecord& statement);
+// Copies to delete after a withdrawal of consent.
+Status add_erasure_duties(Agenda& agenda);
 // Appeals against stops, and answers that await an office.
 Status add_stop_duties(Agenda& agenda);
 // Overdue series, and editions that wait or were stopped. It reads the notes of the walks above.

@@ -1,5 +1,6 @@
 // What assets need from authorities, and what their owners and users must not miss.
 #include <algorithm>
+#include <vector>
 
 #include "contracts/assets/office_limits.h"
 #include "contracts/core/checks.h"
@@ -31,6 +32,16 @@ struct AssetCase {
     Agenda& agenda;
     const std::string& code;
     const wire::AssetRecord& asset;
+    std::vector<wire::Operation>* renewals = nullptr;  // collects those of the party in question
+
+    // `renewal` is empty for a first decision.
+    void ask(Duty duty, const std::string& office, const Item& about,
+             const wire::Operation& renewal) const {
+        agenda.add(duty, office, about);
+        if (renewals != nullptr && agenda.asks_about(office) && renewal.ByteSizeLong() != 0) {
+            renewals->push_back(renewal);
+        }
+    }
 
     [[nodiscard]] Item item(std::uint64_t deadline_ms, std::string_view detail = {}) const {
         return {keys::asset(code), code, code, deadline_ms, std::string(detail)};
@@ -62,13 +73,14 @@ struct AssetCase {
         return offices;
     }
 
-    void ask_assessors(Duty duty, std::uint64_t asked_ms, const Item& about) const {
+    void ask_assessors(Duty duty, std::uint64_t asked_ms, const Item& about,
+                       const wire::Operation& renewal = {}) const {
         const auto may_assess = [&](const contracts::Context& office) {
             return assessor(agenda.state, office, code, asset).passed() ||
                    replaces_silent_office(agenda.state, office, asset, TimeMs{asked_ms});
         };
         for (const std::string& office : deciders(may_assess)) {
-            agenda.add(duty, office, about);
+            ask(duty, office, about, renewal);
         }
     }
 
@@ -128,7 +140,9 @@ struct AssetCase {
         }
         const std::uint64_t ends_ms = asset.certificate_until_ms();
         if (contracts::is_certified(asset.status()) && agenda.is_near_or_past(ends_ms)) {
-            ask_assessors(Duty::kRenew, ends_ms, item(ends_ms));
+            wire::Operation renewal;
+            renewal.mutable_certify_asset()->set_asset(code);
+            ask_assessors(Duty::kRenew, ends_ms, item(ends_ms), renewal);
             tell_owners(Duty::kCertificateEnds, item(ends_ms));
         }
     }
@@ -162,9 +176,17 @@ struct AssetCase {
         if (!sector.empty()) {
             about.detail.append(" --sector ").append(sector);
         }
+        wire::Operation renewal;
+        if (last != nullptr) {
+            wire::RecordReview& review = *renewal.mutable_record_review();
+            review.set_asset(code);
+            review.set_kind(kind);
+            review.set_sector(sector);
+            review.set_passed(true);
+        }
         for (const std::string& reviewer : reviewers) {
             if (contracts::share_of(asset, reviewer) == 0) {
-                agenda.add(Duty::kReview, reviewer, about);
+                ask(Duty::kReview, reviewer, about, renewal);
             }
         }
         const auto may_replace = [&](const contracts::Context& office) {
@@ -172,7 +194,7 @@ struct AssetCase {
                    replaces_silent_reviewer(agenda.state, office, code, asset, kind);
         };
         for (const std::string& office : asked ? deciders(may_replace) : Offices()) {
-            agenda.add(Duty::kReview, office, about);
+            ask(Duty::kReview, office, about, renewal);
         }
         if (last != nullptr && agenda.ends_soon(last->valid_until_ms())) {
             tell_owners(Duty::kReviewEnds, about);
@@ -297,13 +319,35 @@ void add_grant(Agenda& agenda, const std::string& id, const wire::GrantRecord& g
         return;
     }
     suggest_renewal(agenda, grant, item);
-    agenda.add(Duty::kGrantEnds, grant.holder(), item);
+    Item holders = item;
+    if (contracts::is_owners_gift(agenda.state, id) &&
+        may_apply(agenda.state, now, grant.asset(), grant.holder()).passed()) {
+        holders.command =
+            "sanquan apply " + grant.asset() + " --again --purpose PURPOSE --reason REASON";
+    }
+    agenda.add(Duty::kGrantEnds, grant.holder(), holders);
     if (grant.order().empty() && grant.grantor() != grant.holder()) {
         agenda.add(Duty::kGrantEnds, grant.grantor(), item);
     }
 }
 
 }  // namespace
+
+Result<std::vector<wire::Operation>> due_renewals(const Source& source, const std::string& code) {
+    Options own;
+    own.party = source.reader.organisation;
+    Agenda agenda(source, own);
+    SANQUAN_TRY_ASSIGN(const Offices secrecy, agenda.holders_of(wire::SECRECY_AUTHORITY));
+    SANQUAN_TRY_ASSIGN(const Offices security, agenda.holders_of(wire::CYBER_SECURITY_AUTHORITY));
+    const wire::AssetRecord asset = load_asset_now(source.state, source.context, code);
+    std::vector<wire::Operation> renewals;
+    if (!contracts::has_ended(asset.status())) {
+        const AssetCase matter{agenda, code, asset, &renewals};
+        matter.add_registration();
+        matter.add_reviews(secrecy, security);
+    }
+    return renewals;
+}
 
 Status add_asset_duties(Agenda& agenda) {
     SANQUAN_TRY_ASSIGN(const Offices secrecy, agenda.holders_of(wire::SECRECY_AUTHORITY));

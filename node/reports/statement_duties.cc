@@ -9,6 +9,7 @@
 #include "contracts/core/rows.h"
 #include "contracts/policy/actors.h"
 #include "contracts/policy/statements.h"
+#include "contracts/rights/content_ties.h"
 #include "ledger/codec/state_asset.pb.h"
 #include "ledger/codec/state_market.pb.h"
 #include "ledger/model/account_requests.h"
@@ -187,8 +188,10 @@ Status add_statement_duties(Agenda& agenda) {
     std::optional<StatementDuties>
         duties;  // a ledger without such statements pays nothing for them
     Status gathered;
+    bool has_withdrawal = false;
     SANQUAN_TRY(agenda.source.each<wire::StatementRecord>(
         "statement/", [&](const std::string& /*id*/, const wire::StatementRecord& record) {
+            has_withdrawal = has_withdrawal || contracts::withdrawal_stands(agenda.state, record);
             if (add_provision_duties(agenda, record)) {
                 return;
             }
@@ -208,7 +211,8 @@ Status add_statement_duties(Agenda& agenda) {
             }
             duties->add({record, status});
         }));
-    return gathered;
+    SANQUAN_TRY(gathered);
+    return has_withdrawal ? add_erasure_duties(agenda) : Status();
 }
 
 }  // namespace sanquan::reports

@@ -212,6 +212,14 @@ def comes_back_from_a_backup(stall: Stall, host: Service, asset: str, in_store: 
     wait_for("the upload mends it", lambda: advice not in desk(stall.owner))
 
 
+def deletes_a_stopped_edition(stall: Stall, asset: str) -> None:
+    copies = stall.folder / "hosted" / stall.owner / "editions" / asset
+    stall.play.cli("edition", "stop", asset, "2", "--reason", "secret", "--as", "secrecy-authority")
+    for flag, left in (("--dry-run", 2), ("--yes", 1)):
+        said = stall.play.cli("serve", "clean", flag, "--as", stall.owner).stdout
+        expect(f"{flag} leaves {left} at the host: {said}", "at the host" in said and len(list(copies.iterdir())) == left)
+
+
 def leaves(hosted: Hosted) -> None:
     stall, ware = hosted.stall, hosted.ware
     order = stall.order(ware)
@@ -251,6 +259,7 @@ def host_for_sellers(bin_dir: str) -> None:
             second.upload()
             expect("the store has the file", second.ware.data in store.objects.values())
             comes_back_from_a_backup(stall, host, series, second)
+            deletes_a_stopped_edition(stall, series)
             keeps_sellers_apart(first, second)
             expect("both files are bought", first.is_bought() and second.is_bought())
             knows_employees(first)

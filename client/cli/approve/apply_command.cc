@@ -122,7 +122,8 @@ class Applicant {
     // People repeat the command to see the answer, which must not bury a refusal under a new application.
     [[nodiscard]] bool needs_application() const {
         const auto last = provision_.application();
-        return flags_.applies() && !may_fetch() && !is_pending(last) &&
+        return flags_.applies() && (!may_fetch() || (flags_.again && !is_open())) &&
+               !is_pending(last) &&
                (flags_.again || !repeats() ||
                 last.status() == api::DataApplicationStatus::kWithdrawn);
     }
@@ -199,7 +200,9 @@ class Applicant {
             return context_.say("This data is open, so it needs no application:\n  {0}\n",
                                 "该数据无条件开放，无需申请：\n  {0}\n", command("fetch"));
         }
-        if (provision_.held()) {
+        // A holder that has applied for a longer term needs the news of that application.
+        if (provision_.held() && !is_pending(last) &&
+            last.status() != api::DataApplicationStatus::kRefused) {
             return context_.say("The provider has approved your access. Get the file:\n  {0}\n",
                                 "提供方已批准本机构获取该数据。下载文件：\n  {0}\n",
                                 command("fetch"));
@@ -259,8 +262,8 @@ void add_apply_command(Subcommand& app, Context& context) {
         {"--purpose", &flags->purpose, "What you will use the data for", "数据用途"},
         {"--reason", &flags->reason, "Why you need it", "申请理由"},
         {"--wait", &flags->wait, "Wait for the answer", "等待答复"},
-        {"--again", &flags->again, "Repeat an application that was refused or has ended",
-         "再次提交已被拒绝或已终止的申请"},
+        {"--again", &flags->again, "Apply again after a refusal, or for a longer term",
+         "被拒绝后再次申请，或申请延长期限"},
         {"--withdraw", &flags->withdraw, "Withdraw your waiting application", "撤回尚待答复的申请",
          not_with("--purpose")},
         {"--yes", &flags->yes, "Do not ask", "不再询问"},

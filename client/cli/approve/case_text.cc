@@ -253,6 +253,12 @@ std::string approval_text(const Context& context, const OfficeCase& one, TimeMs 
     }
     for (const wire::RecordReview& review : one.reviews) {
         acts.push_back(review_text(context, review, until));
+        for (const wire::ReviewMark& last : one.asset.reviews()) {
+            if (last.passed() && last.kind() == review.kind() && last.sector() == review.sector()) {
+                acts.back() += context.say(" (last review: until {0})", "（上次审查有效期至 {0}）",
+                                           date_text({last.valid_until_ms()}, context.zone));
+            }
+        }
     }
     if (one.needs_channel) {
         acts.emplace_back(

@@ -136,9 +136,15 @@ Status walk_cases(const Context& context, client::LedgerClient& ledger, const st
                   const std::function<bool(OfficeCase)>& take) {
     Progress progress(context, context.say("reading the cases", "正在读取待办事项"));
     std::size_t count = 0;
-    std::string page = target + "limit=500";
+    std::string first = target + "renewals=true&limit=500";
+    auto page = get_page(ledger, first);
+    // Older nodes refuse the parameter.
+    if (!page && page.error().code == Code::kBadRequest) {
+        first = target + "limit=500";
+        page = get_page(ledger, first);
+    }
     while (true) {
-        SANQUAN_TRY_ASSIGN(const auto answer, api::CasePage::read(get_page(ledger, page)));
+        SANQUAN_TRY_ASSIGN(const auto answer, api::CasePage::read(page));
         for (const api::AssetSteps& entry : answer.cases()) {
             SANQUAN_TRY_ASSIGN(auto cases, cases_of_entry(entry));
             count += cases.size();
@@ -150,7 +156,7 @@ Status walk_cases(const Context& context, client::LedgerClient& ledger, const st
         if (cursor.empty()) {
             return {};
         }
-        page = target + "limit=500&cursor=" + client::percent_encode(cursor);
+        page = get_page(ledger, first + "&cursor=" + client::percent_encode(cursor));
         progress.update(std::to_string(count));
     }
 }

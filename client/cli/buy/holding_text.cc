@@ -106,6 +106,10 @@ std::string running_licence_text(const Context& context, const trade::Offer& off
 }
 
 std::string holding_sentence(const Context& context, const trade::Holding& holding) {
+    if (holding.has_blocked_by()) {
+        return context.say("Your licence is barred now: {0}.\n", "本方的许可当前不可用：{0}。\n",
+                           visible(holding.blocked_by()));
+    }
     const std::string until = time_text(holding.until(), context.zone);
     constexpr std::uint64_t kNotableGapMs = 3'600'000;
     if (holding.has_editions_until_ms() &&

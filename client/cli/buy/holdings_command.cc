@@ -1,5 +1,6 @@
 // `sanquan holdings`: the user's licences and packages, one row for each asset.
 #include <algorithm>
+#include <cstdint>
 #include <iostream>
 #include <memory>
 #include <string>
@@ -22,8 +23,24 @@ std::string holding_state(const Context& context, const trade::Holding& holding)
     if (!holding.has_time_left()) {
         return context.say("ended", "已届满");
     }
+    if (holding.has_blocked_by()) {
+        return context.say("barred: {0}", "不可用：{0}", visible(holding.blocked_by()));
+    }
     return holding.time < trade::renewal_time(holding) ? context.say("running", "有效")
                                                        : context.say("ends soon", "即将届满");
+}
+
+std::string bar_sentence(const Context& context, const BuyerFlags& flags, Code bar) {
+    // This code's own sentence is meant for the owner.
+    if (bar == Code::kContentWithdrawn) {
+        return context.say(
+            "A person has withdrawn consent. Your licence will cover the cleaned data. For what "
+            "you must delete, see `sanquan waiting{0}`.",
+            "有个人撤回了同意，贵方的许可将适用于清理后的数据。须删除的副本见 `sanquan "
+            "waiting{0}`。",
+            flag_with("as", flags.as));
+    }
+    return std::string(context.chinese ? info(bar).chinese : info(bar).english);
 }
 
 std::vector<std::string> holding_row(const Context& context, const trade::Holding& holding) {
@@ -31,7 +48,8 @@ std::vector<std::string> holding_row(const Context& context, const trade::Holdin
             value_text(context, "title", holding.title().json()),
             visible(holding.licence_of(holding.renews()).plan().name()),
             holding_state(context, holding),
-            time_text(holding.until(), context.zone),
+            holding.until_ms() == UINT64_MAX ? std::string(context.say("clock stopped", "暂停计时"))
+                                             : time_text(holding.until(), context.zone),
             holding.has_uses_left() ? std::to_string(holding.uses_left()) : ""};
 }
 
@@ -56,13 +74,22 @@ Status list_holdings(const Context& context, const BuyerFlags& flags, trade::Buy
         rows.push_back(holding_row(context, holding));
     }
     std::cout << table(context, rows) << std::flush;
+    for (const trade::Holding& holding : holdings) {
+        if (const auto bar = find_code(holding.blocked_by())) {
+            std::cout << context.say("{0}: {1}\n", "{0}：{1}\n", visible(holding.asset()),
+                                     bar_sentence(context, flags, *bar))
+                      << std::flush;
+        }
+    }
     const std::string as = flag_with("as", flags.as);
     if (std::ranges::any_of(holdings, [](const auto& one) { return one.has_uses_left(); })) {
         tell(context,
              context.say("Calls that an open meter has reserved are in `sanquan meters{0}`.",
                          "未关闭的计量账户所预留的调用次数，见 `sanquan meters{0}`。", as));
     }
-    if (std::ranges::any_of(holdings, [](const auto& one) { return !one.renews().empty(); })) {
+    if (std::ranges::any_of(holdings, [](const auto& one) {
+            return !one.renews().empty() && !one.has_blocked_by();
+        })) {
         tell(context,
              context.say("To renew: sanquan renew {0}{1}", "续订：sanquan renew {0}{1}",
                          holdings.size() == 1 ? rows[1][0] : context.say("ASSET", "资产编码"), as));

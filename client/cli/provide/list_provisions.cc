@@ -75,6 +75,13 @@ Result<std::map<std::string, ProvidedDataset>> load_provided(Context& context,
     return datasets;
 }
 
+std::string holders_state(const Context& context, const api::DataHolder& holder) {
+    if (holder.has_blocked_by()) {
+        return context.say("barred: {0}", "不可用：{0}", visible(holder.blocked_by()));
+    }
+    return holder.running() ? context.say("running", "有效") : context.say("ended", "已终止");
+}
+
 std::string holders_downloads(const ProvidedDataset& one, const api::DataHolder& holder) {
     if (!one.downloads || holder.role_text() == "host") {
         return {};
@@ -140,13 +147,11 @@ std::string provided_details(const Context& context, const ProvidedDataset& one)
          context.say("since", "起始日期"), context.say("access", "访问权"),
          context.say("downloads", "下载次数")}};
     for (const auto& holder : one.holders) {
-        holders.push_back(
-            {context.directory().organisation(holder.holder()),
-             holder.role_text() == "host" ? context.say("host", "代存方")
-                                          : context.say("recipient", "接收方"),
-             date_text({holder.since_ms()}, context.zone),
-             holder.running() ? context.say("running", "有效") : context.say("ended", "已终止"),
-             holders_downloads(one, holder)});
+        holders.push_back({context.directory().organisation(holder.holder()),
+                           holder.role_text() == "host" ? context.say("host", "代存方")
+                                                        : context.say("recipient", "接收方"),
+                           date_text({holder.since_ms()}, context.zone),
+                           holders_state(context, holder), holders_downloads(one, holder)});
     }
     return (one.address.empty() ? "" : '\n' + visible(one.address) + '\n') +
            (one.applications.empty() ? "" : '\n' + table(context, applications)) +

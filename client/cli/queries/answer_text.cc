@@ -52,6 +52,8 @@ constexpr auto kListColumns = std::to_array<ListColumn>({
     {"holders", "", "role", "as", "身份"},
     {"holders", "", "since_ms", "since", "起始时间"},
     {"holders", "", "running", "running", "是否有效"},
+    {"holders", "", "blocked_by", "barred by", "不可用原因"},
+    {"holders", "", "until_ms", "until", "有效期至"},
     {"holders", "", "ended_ms", "ended", "终止时间"},
     {"holders", "", "end_reason", "reason", "终止原因"},
     {"listings", "", "id", "listing", "挂牌编号"},
@@ -220,6 +222,10 @@ std::string rights_text(const Context& context, json::object answer) {
     std::string text = record_text(context, answer, 0);
     std::size_t in_force = 0;
     for (json::object grant : grants) {
+        if (const std::string bar = member_text(grant, "blocked_by"); !bar.empty()) {
+            grant["state"] = bar;
+            grant.stable_erase("blocked_by");
+        }
         in_force += member_text(grant, "state") == "OK" ? 1U : 0U;
         json::object terms = member_object(grant, "grant");
         terms.stable_erase("asset");

@@ -146,7 +146,21 @@ struct TraceScreen {
             text += context.say("  It is open data, so others can fetch it without a licence.\n",
                                 "  该资产为开放数据，他人无需许可即可获取。\n");
         }
-        return text;
+        return asset.deletions().empty() ? text : text + deletions(asset);
+    }
+
+    [[nodiscard]] std::string deletions(const api::TracedAsset& asset) const {
+        TraceRows rows{{context.say("holder", "持有方"), context.say("delete by", "删除期限"),
+                        context.say("confirmed", "确认时间")}};
+        for (const auto& one : asset.deletions()) {
+            rows.push_back({party(one.holder()), field("due_ms", std::to_string(one.due_ms())),
+                            one.has_confirmed_ms()
+                                ? field("confirmed_ms", std::to_string(one.confirmed_ms()))
+                                : context.say("not yet", "尚未确认")});
+        }
+        return context.say(
+            "  Consent was withdrawn, so these holders must delete their copies:\n{0}",
+            "  有个人撤回了同意，以下持有方须删除副本：\n{0}", first_rows(std::move(rows)));
     }
 
     [[nodiscard]] std::string deals(const api::Trace& trace) const {

@@ -1,9 +1,10 @@
-// `sanquan serve clean`: deletes the service's copies that are barred, or that nobody can claim.
+// `sanquan serve clean`: deletes the service's copies that are barred or that nobody can claim, and the host's barred ones.
 #include <boost/json/array.hpp>
 #include <boost/json/object.hpp>
 #include <cstdint>
 #include <iostream>
 #include <memory>
+#include <optional>
 #include <string>
 #include <utility>
 #include <vector>
@@ -43,11 +44,13 @@ std::pair<const char*, std::string> spare_reason_words(const Context& context,
 std::string spare_copies_table(const Context& context, const trade::CleaningPlan& plan) {
     std::vector<std::vector<std::string>> rows{
         {context.say("asset", "资产"), context.say("edition", "版次"),
-         context.say("bytes", "字节数"), context.say("why", "原因")}};
+         context.say("bytes", "字节数"), context.say("why", "原因"), context.say("where", "位置")}};
     for (const trade::SpareCopy& one : plan.spare) {
         rows.push_back({one.asset, one.edition == 0 ? "-" : std::to_string(one.edition),
                         std::to_string(one.copy.size),
-                        spare_reason_words(context, one.reason).second});
+                        spare_reason_words(context, one.reason).second,
+                        one.host.empty() ? context.say("here", "本机")
+                                         : context.say("at the host", "代存方")});
     }
     return table(context, rows);
 }
@@ -68,13 +71,34 @@ std::string cleaning_text(const Context& context, const trade::CleaningPlan& pla
         plan.kept, plan.kept_bytes);
 }
 
+Status add_hosts_copies(const Context& context, const trade::SellerLedger& seller,
+                        const CleanFlags& flags, std::optional<trade::HostLink>& host,
+                        trade::CleaningPlan& plan) {
+    auto found = trade::HostLink::find(context, seller, "");
+    // This seller has named neither a server nor a host.
+    if (!found && found.error().code == Code::kNotFound) {
+        return {};
+    }
+    SANQUAN_TRY_ASSIGN(host, std::move(found));
+    if (host) {
+        SANQUAN_TRY_ASSIGN(const auto barred,
+                           trade::plan_host_cleaning(seller, *host, flags.scope));
+        plan.spare.insert(plan.spare.end(), barred.begin(), barred.end());
+    }
+    return {};
+}
+
 Status clean_copies(Context& context, const CleanFlags& flags) {
     SANQUAN_TRY_ASSIGN(const auto seller, trade::connect_seller_ledger(context, flags.as));
     if (!flags.scope.asset.empty()) {
         SANQUAN_TRY(seller.ledger->get("/v1/assets/" + client::encode_segment(flags.scope.asset) +
                                        "/editions?limit=1"));
     }
-    SANQUAN_TRY_ASSIGN(const auto plan, trade::plan_cleaning(context, seller, flags.scope));
+    SANQUAN_TRY_ASSIGN(auto plan, trade::plan_cleaning(context, seller, flags.scope));
+    // A host that is away must not keep the seller from deleting its own copies.
+    std::optional<trade::HostLink> host;
+    Status at_host =
+        seller.is_server ? Status() : add_hosts_copies(context, seller, flags, host, plan);
     if (!context.json && !plan.spare.empty()) {
         std::cout << spare_copies_table(context, plan) << std::flush;
     }
@@ -83,15 +107,21 @@ Status clean_copies(Context& context, const CleanFlags& flags) {
                           ask_yes(context.say("Delete these copies?", "是否删除以上副本？")));
     boost::json::array copies;
     for (const trade::SpareCopy& one : plan.spare) {
-        SANQUAN_TRY(
-            deletes ? seller::remove_kept_edition(seller.folder, one.asset, one.copy.fingerprint)
-                    : Status());
+        if (deletes) {
+            SANQUAN_TRY(
+                host && !one.host.empty()
+                    ? host->remove(one.asset, one.copy.fingerprint)
+                    : seller::remove_kept_edition(seller.folder, one.asset, one.copy.fingerprint));
+        }
         copies.emplace_back(
             boost::json::object{{"asset", one.asset},
                                 {"edition", one.edition},
                                 {"content", one.copy.fingerprint},
                                 {"size", std::to_string(one.copy.size)},
                                 {"reason", spare_reason_words(context, one.reason).first}});
+        if (!one.host.empty()) {
+            copies.back().as_object()["host"] = one.host;
+        }
     }
     show(context,
          {{"copies", std::move(copies)},
@@ -99,7 +129,12 @@ Status clean_copies(Context& context, const CleanFlags& flags) {
           {"kept", plan.kept},
           {"kept_bytes", std::to_string(plan.kept_bytes)}},
          cleaning_text(context, plan, deletes));
-    return {};
+    if (!at_host) {
+        std::cerr << context.say(
+            "The host's copies were not checked, and remain. Run this command again later.\n",
+            "未能核对代存方的副本，这些副本仍然保留。请稍后再次执行本命令。\n");
+    }
+    return at_host;
 }
 
 }  // namespace

@@ -24,6 +24,19 @@ bool is_older_than(const fs::path& file, std::chrono::milliseconds age) {
                          fs::file_time_type::clock::now() - written) > age;
 }
 
+bool must_erase(const api::HostedAsset& row, const HostedFile& file) {
+    if (row.code() == api::HostedAssetCode::kRawDataNotHosted) {
+        return true;
+    }
+    const auto erased = row.erase();
+    if (erased.empty() || file.kind != HostedFile::Kind::kSample) {
+        return std::ranges::count(erased, file.content) > 0;
+    }
+    // A sample has rows of its file. That of the cleaned data may arrive before the owners' consent to it.
+    return std::ranges::count(erased, row.content()) > 0 ||
+           (file.content != row.sample() && is_older_than(file.path, kSweepPause));
+}
+
 }  // namespace
 
 HostSweeper::HostSweeper(LedgerLink& ledger, UploadDesk& desk, ServiceLog& log,
@@ -47,13 +60,8 @@ void HostSweeper::run(const std::stop_token& stop) {
 
 Status HostSweeper::sweep(const std::stop_token& stop) {
     std::map<std::string, Hosted> hosted;  // by seller
-    SANQUAN_TRY(ledger_.read_assets<api::HostedAssetPage>("", [&](const api::HostedAsset& row) {
-        // A withdrawn dataset is kept as long as one that has left.
-        if (row.code() != api::HostedAssetCode::kProvisionEnded) {
-            hosted[row.seller()][row.asset()] =
-                row.code() == api::HostedAssetCode::kRawDataNotHosted;
-        }
-    }));
+    SANQUAN_TRY(ledger_.read_assets<api::HostedAssetPage>(
+        "", [&](const api::HostedAsset& row) { hosted[row.seller()][row.asset()] = row; }));
     for (const std::string& seller : desk_.files().load_sellers()) {
         const Status swept =
             stop.stop_requested() ? Status() : sweep_seller(seller, hosted[seller]);
@@ -70,11 +78,14 @@ Status HostSweeper::sweep_seller(const std::string& seller, const Hosted& hosted
     std::set<std::string> left;
     for (const HostedFile& file : desk_.files().load_files(seller)) {
         const auto row = hosted.find(file.asset);
-        const bool has_left = row == hosted.end();
+        // A withdrawn dataset is kept as long as one that has left.
+        const bool has_left =
+            row == hosted.end() || row->second.code() == api::HostedAssetCode::kProvisionEnded;
         if (has_left) {
             left.insert(file.asset);
         }
-        if ((has_left ? is_older_than(marks / file.asset, keep_) : row->second) ||
+        if ((has_left && is_older_than(marks / file.asset, keep_)) ||
+            (row != hosted.end() && must_erase(row->second, file)) ||
             (file.kind == HostedFile::Kind::kUnfinished &&
              is_older_than(file.path, kUploadAbandonedAfter))) {
             spare.insert(file.path);

@@ -1,4 +1,5 @@
-// Deletes what a host should no longer hold: files whose hosting has ended, raw public data, and uploads that were given up.
+// Deletes what a host should no longer hold: files whose hosting has ended, raw public data, data whose consent was
+// withdrawn for good, and uploads that were given up.
 //
 // It has a thread of its own, and deletes nothing unless a current node has given it the whole list of hosted assets.
 // grammar: FOLDER/hosted/SELLER/left/ASSET   empty; its time is when the host noticed the end
@@ -22,7 +23,7 @@ class HostSweeper {
                 std::chrono::milliseconds keep_after_leaving);
 
   private:
-    using Hosted = std::map<std::string, bool>;  // by asset: whether it is raw public data
+    using Hosted = std::map<std::string, api::HostedAsset>;  // by asset
 
     void run(const std::stop_token& stop);
     Status sweep(const std::stop_token& stop);

@@ -15,6 +15,7 @@
 #include "client/lib/ledger_client.h"
 #include "client/support/progress.h"
 #include "client/trade/sell/sale_records.h"
+#include "ledger/model/asset_code.h"
 
 namespace sanquan::trade {
 namespace {
@@ -190,6 +191,41 @@ Result<CleaningPlan> plan_cleaning(const Session& session, const SellerLedger& s
     std::ranges::stable_sort(
         plan.spare, {}, [](const SpareCopy& one) { return std::pair(one.asset, one.edition); });
     return plan;
+}
+
+Result<std::vector<SpareCopy>> plan_host_cleaning(const SellerLedger& seller, HostLink& host,
+                                                  const CleaningScope& scope) {
+    SANQUAN_TRY_ASSIGN(const auto files, host.load_files());
+    std::map<std::string, std::vector<seller::KeptCopy>> by_asset;
+    std::set<std::string> samples;
+    for (const api::HostsFile& file : files) {
+        if (parse_asset_code(file.asset()) &&
+            (scope.asset.empty() || file.asset() == scope.asset)) {
+            by_asset[file.asset()].push_back({{}, file.content(), file.size()});
+        }
+        if (file.kind() == api::HostsFileKind::kSample) {
+            samples.insert(file.content());
+        }
+    }
+    std::vector<SpareCopy> barred;
+    for (const auto& [asset, copies] : by_asset) {
+        SANQUAN_TRY_ASSIGN(const auto editions, load_every_edition(*seller.ledger, asset, ""));
+        const SpareByContent spare = find_off_sale(asset, copies, editions, /*is_unlisted=*/false);
+        // Until there is a cleaned edition, a sample can only have rows of a barred one.
+        const bool bars_samples =
+            !editions.empty() && std::ranges::all_of(editions, [](const auto& edition) {
+                return edition.state() == text(Code::kContentWithdrawn);
+            });
+        for (const seller::KeptCopy& copy : copies) {
+            const auto found = spare.find(copy.fingerprint);
+            if (found != spare.end() && found->second.reason != SpareReason::kUnclaimed) {
+                barred.emplace_back(found->second).host = host.host();
+            } else if (bars_samples && samples.contains(copy.fingerprint)) {
+                barred.push_back({asset, copy, 0, SpareReason::kConsentWithdrawn, host.host()});
+            }
+        }
+    }
+    return barred;
 }
 
 }  // namespace sanquan::trade

@@ -10,6 +10,7 @@
 #include "client/seller/kept_editions.h"
 #include "client/support/session.h"
 #include "client/trade/publish/seller_ledger.h"
+#include "client/trade/publish/uploading.h"
 
 namespace sanquan::trade {
 
@@ -24,6 +25,7 @@ struct SpareCopy {
     seller::KeptCopy copy;
     std::uint64_t edition = 0;  // the latest with its content; 0 if the ledger names none
     SpareReason reason = SpareReason::kUnclaimed;
+    std::string host = {};  // empty for a copy in the service's folder
 };
 
 struct CleaningScope {
@@ -41,5 +43,9 @@ struct CleaningPlan {
 // Deletes nothing.
 Result<CleaningPlan> plan_cleaning(const Session& session, const SellerLedger& seller,
                                    const CleaningScope& scope);
+
+// The barred copies at the seller's host. It may have the only copy of the others, so those stay.
+Result<std::vector<SpareCopy>> plan_host_cleaning(const SellerLedger& seller, HostLink& host,
+                                                  const CleaningScope& scope);
 
 }  // namespace sanquan::trade

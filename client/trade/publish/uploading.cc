@@ -19,6 +19,8 @@ namespace sanquan::trade {
 namespace {
 
 constexpr int kHostAttempts = 8;
+// BOUND: a host could send pages for ever.
+constexpr int kHostFilePagesMax = 2'000;
 constexpr std::chrono::milliseconds kHostPause{500};
 
 Result<Bytes> read_upload_piece(seller::Source& source, std::uint64_t offset,
@@ -42,7 +44,8 @@ Result<std::optional<HostLink>> HostLink::find(const Session& session, const Sel
     SANQUAN_TRY_ASSIGN(
         const auto answer,
         api::ServiceAnswer::read(seller.ledger->get("/v1/services/" + seller.ledger->member().id)));
-    if (std::ranges::count(answer.hosted_assets(), asset) == 0) {
+    if (asset.empty() ? answer.host().empty()
+                      : std::ranges::count(answer.hosted_assets(), asset) == 0) {
         return std::optional<HostLink>();
     }
     Service host = read_service(answer.host(), answer.service());
@@ -120,6 +123,30 @@ Status HostLink::send_file(const seller::ServedFile& file) {
             std::this_thread::sleep_for(kHostPause);
         }
     }
+}
+
+Result<std::vector<api::HostsFile>> HostLink::load_files() {
+    std::vector<api::HostsFile> files;
+    client::HttpRequest request;
+    for (int pages = 0; pages < kHostFilePagesMax; ++pages) {
+        SANQUAN_TRY_ASSIGN(const auto page, api::HostsFilePage::read(ask(request)));
+        for (const auto& file : page.files()) {
+            files.push_back(file);
+        }
+        if (page.next_cursor().empty()) {
+            return files;
+        }
+        request.target = "/after/" + client::encode_segment(page.next_cursor());
+    }
+    return fail(Code::kSellerAnswerInvalid, host_.address);
+}
+
+Status HostLink::remove(const std::string& asset, const std::string& content) {
+    client::HttpRequest request;
+    request.method = "POST";
+    request.target = fmt::format("/remove/{}/{}", asset, client::encode_segment(content));
+    SANQUAN_TRY(ask(std::move(request)));
+    return {};
 }
 
 Status HostLink::send_sample(const std::string& asset, const Bytes& sample) {

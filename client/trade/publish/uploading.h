@@ -1,10 +1,12 @@
-// Sends a seller's files to its host, for `sanquan publish` and `sanquan serve upload`. Main thread.
+// Sends a seller's files to its host, for `sanquan publish` and `sanquan serve upload`, and has it delete them. Main thread.
 #pragma once
 
 #include <boost/json/object.hpp>
 #include <optional>
 #include <string>
+#include <vector>
 
+#include "client/api/services.h"
 #include "client/seller/served_files.h"
 #include "client/trade/publish/piece_size.h"
 #include "client/trade/publish/seller_ledger.h"
@@ -14,15 +16,18 @@ namespace sanquan::trade {
 
 class HostLink {
   public:
-    // Nothing unless a host delivers this asset for the seller. The session and the seller must outlive the link.
+    // Nothing unless a host delivers this asset for the seller, or any if `asset` is empty.
+    // The session and the seller must outlive the link.
     static Result<std::optional<HostLink>> find(const Session& session, const SellerLedger& seller,
                                                 const std::string& asset);
 
     [[nodiscard]] const std::string& host() const { return host_.seller; }
 
-    // It sends only what the host lacks. All three fail with the host's codes, or with kSellerUnreachable.
+    // It sends only what the host lacks. All of these fail with the host's codes, or with kSellerUnreachable.
     Status send_file(const seller::ServedFile& file);
     Status send_sample(const std::string& asset, const Bytes& sample);
+    Result<std::vector<api::HostsFile>> load_files();
+    Status remove(const std::string& asset, const std::string& content);
     // With `quota` and `used`.
     Result<boost::json::object> load_account() { return ask({}); }
 

@@ -1,4 +1,5 @@
 // Who delivers for others, and what a host's server asks: what it must keep, and whose uploads it may take.
+#include <boost/json/array.hpp>
 #include <boost/json/object.hpp>
 #include <cstddef>
 #include <cstdint>
@@ -24,6 +25,7 @@
 #include "node/gateway/views/listing.h"
 #include "node/gateway/views/present_time.h"
 #include "node/gateway/views/served_view.h"
+#include "node/reports/erasure.h"
 
 namespace sanquan::node {
 namespace {
@@ -110,6 +112,13 @@ json::object hosted_asset_json(const StateSnapshot& state, const contracts::Bloc
                                   effective);
         shown["editions"] = contracts::series_of(view, code)->editions();
         shown["sample"] = to_hex(contracts::consented_sample(view, now, code));
+    }
+    json::array erased;
+    for (const Bytes& content : reports::contents_to_erase(view, now, code)) {
+        erased.emplace_back(to_hex(content));
+    }
+    if (!erased.empty()) {
+        shown["erase"] = std::move(erased);
     }
     shown["asset"] = code;
     shown["seller"] = hosted.seller();

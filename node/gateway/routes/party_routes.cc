@@ -29,6 +29,7 @@
 #include "node/gateway/views/present_time.h"
 #include "node/gateway/views/team_view.h"
 #include "node/gateway/views/use_view.h"
+#include "node/reports/licence_bar.h"
 
 namespace sanquan::node {
 namespace {
@@ -213,6 +214,11 @@ json::object shown_grant(const RightsQuestion& question, const NotingView& view,
     if (block.has(contracts::Change::kUnpaidLicencesRevocable)) {
         shown["paid"] = contracts::is_paid(view.unnoted(), contracts::question_context(block),
                                            grant.id, grant.record);
+    }
+    if (const Code bar =
+            reports::licence_bar(view.unnoted(), contracts::question_context(block), grant.id);
+        bar != grant.state) {
+        shown["blocked_by"] = text(bar);
     }
     const Bytes key = keys::grant(grant.id);
     if (grant.state == Code::kGrantRevoked &&

@@ -25,8 +25,10 @@
 #include "node/gateway/views/holding_view.h"
 #include "node/gateway/views/listing.h"
 #include "node/gateway/views/present_time.h"
+#include "node/gateway/views/report_source.h"
 #include "node/gateway/views/series_view.h"
 #include "node/gateway/views/steps_view.h"
+#include "node/reports/agenda.h"
 #include "node/reports/steps/seller_choice.h"
 
 namespace sanquan::node {
@@ -105,7 +107,9 @@ class StepReader {
           viewer_(viewer),
           reader_(viewer ? viewer->organisation : ""),
           block_(present_block(state, context.ledger.chain(), call)),
-          listings_(context.ledger, context.indexes->history()) {}
+          history_(context.indexes->history()),
+          listings_(context.ledger, history_),
+          has_renewals_(call.parameter("renewals") == "true") {}
 
     Result<json::object> way(const std::string& code, OfficeIds offices,
                              const steps::Intent& intent) {
@@ -150,10 +154,20 @@ class StepReader {
         return left.empty() ? json::object() : shown;
     }
 
-    json::object assets_case(const std::string& code) {
+    Result<json::object> assets_case(const std::string& code) {
         const OfficeIds only_reader{reader_};
         const steps::Question asked = question(code, only_reader);
-        return office_case(asked, steps::office_steps(asked));
+        std::vector<steps::Step> own = steps::office_steps(asked);
+        if (has_renewals_ && viewer_) {
+            const contracts::Context now = contracts::question_context(block_);
+            const reports::Source source{view_,    {},        now,
+                                         history_, Height{1}, make_reader(state_, *viewer_)};
+            SANQUAN_TRY_ASSIGN(const auto renewals, reports::due_renewals(source, code));
+            for (const wire::Operation& renewal : renewals) {
+                steps::add_renewal(asked, renewal, own);
+            }
+        }
+        return office_case(asked, own);
     }
 
     json::object listings_case(const std::string& id) {
@@ -235,7 +249,9 @@ class StepReader {
     MaybeViewer viewer_;
     std::string reader_;
     contracts::BlockContext block_;
+    const journal::Journal& history_;
     AssetListings listings_;
+    bool has_renewals_;
     std::size_t ways_ = 0;
     std::size_t visible_rows_ = 0;
 };
@@ -260,7 +276,7 @@ Result<Answer> show_named_case(const RouteContext& context, const Call& call,
     json::object found;
     if (const auto code = call.parameter("asset")) {
         SANQUAN_TRY(load_asset(state, *code));
-        found = reader.assets_case(*code);
+        SANQUAN_TRY_ASSIGN(found, reader.assets_case(*code));
     } else {
         found = reader.listings_case(call.parameter("listing").value_or(""));
     }
@@ -279,6 +295,10 @@ Result<Answer> list_cases(const RouteContext& context, const OfficeIds& offices,
     const std::string part = call.parameter("part").value_or("office");
     if (part != "office" && part != "seller") {
         return fail(Code::kBadRequest, "part: write office or seller");
+    }
+    if (const std::string renewals = call.parameter("renewals").value_or("false");
+        renewals != "true" && renewals != "false") {
+        return fail(Code::kBadRequest, "renewals must be true or false");
     }
     if (call.parameter("asset") || call.parameter("listing")) {
         return part == "office" ? show_named_case(context, call, viewer)
@@ -309,9 +329,10 @@ Result<Answer> list_cases(const RouteContext& context, const OfficeIds& offices,
         json::object found;
         if (part == "seller") {
             SANQUAN_TRY_ASSIGN(found, reader.sellers_case(record->rest, offices));
+        } else if (reads_listings) {
+            found = reader.listings_case(record->rest);
         } else {
-            found = reads_listings ? reader.listings_case(record->rest)
-                                   : reader.assets_case(record->rest);
+            SANQUAN_TRY_ASSIGN(found, reader.assets_case(record->rest));
         }
         if (!found.empty()) {
             page.items.push_back(std::move(found));
@@ -339,7 +360,7 @@ void add_step_routes(Router& router, const RouteContextPtr& context) {
     router.add(
         {"GET",
          "/v1/steps",
-         {"part", "asset", "listing", "cursor", "limit"},
+         {"part", "asset", "listing", "renewals", "cursor", "limit"},
          member_list(router, context, [context, offices](const Call& call, const Viewer& viewer) {
              return list_cases(*context, *offices, call, viewer);
          })});

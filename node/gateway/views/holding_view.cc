@@ -12,6 +12,7 @@
 #include "ledger/model/state_keys.h"
 #include "node/index/catalogue_entry.h"
 #include "node/index/state_range.h"
+#include "node/reports/licence_bar.h"
 
 namespace sanquan::node {
 namespace {
@@ -41,6 +42,21 @@ json::object held_licence_json(const ReadView& view, const contracts::HeldLicenc
     add_plan(view, licence.listing, shown);
     add_uses_left(licence.uses_left, shown);
     return shown;
+}
+
+// One usable licence is enough. Otherwise the newest that has begun gives the reason.
+Code holding_bar(const ReadView& view, const contracts::Context& now,
+                 const contracts::Holding& holding) {
+    Code bar = Code::kOk;
+    for (const contracts::HeldLicence& licence : holding.licences) {
+        if (is_running_licence(licence, now.time) && licence.from_ms <= now.time.value) {
+            bar = reports::licence_bar(view, now, licence.grant);
+            if (bar == Code::kOk) {
+                break;
+            }
+        }
+    }
+    return bar;
 }
 
 bool was_given_by(const ReadView& view, const contracts::HeldLicence& licence,
@@ -103,6 +119,9 @@ std::optional<json::object> holding_json(const ReadView& view, const contracts::
     }
     if (downloads_end != 0) {
         shown["downloads_until_ms"] = std::to_string(downloads_end);
+    }
+    if (const Code bar = holding_bar(view, now, holding); bar != Code::kOk) {
+        shown["blocked_by"] = text(bar);
     }
     add_uses_left(holding.uses_left, shown);
     shown["licences"] = std::move(licences);

@@ -8,6 +8,7 @@
 #include "contracts/access/access.h"
 #include "contracts/core/records.h"
 #include "contracts/gate/hosting.h"
+#include "contracts/market/orders/holding.h"
 #include "contracts/policy/statements.h"
 #include "contracts/rights/editions.h"
 #include "contracts/rights/rights_query.h"
@@ -19,6 +20,7 @@
 #include "node/gateway/views/present_time.h"
 #include "node/gateway/views/readable_records.h"
 #include "node/gateway/views/statement_access.h"
+#include "node/reports/licence_bar.h"
 #include "node/reports/steps/provision_operations.h"
 
 namespace sanquan::node {
@@ -59,6 +61,30 @@ wire::EditionRecord newest_provided_edition(const ReadView& view, const std::str
     return contracts::find_edition(view, code,
                                    newest != 0 ? newest : contracts::edition_count(view, code))
         .value_or(wire::EditionRecord());
+}
+
+// A recipient needs its licence as well as the consent, and the licence can end first.
+void add_licence_state(const ReadView& view, const contracts::Context& now,
+                       const wire::StatementRecord& consent, const std::string& party,
+                       json::object& shown) {
+    contracts::HeldLicence last;
+    for (const auto& licence : holding_of(view, now, consent.asset(), party).licences) {
+        if (contracts::is_owners_gift(view, licence.grant) && licence.until_ms >= last.until_ms) {
+            last = licence;
+        }
+    }
+    const std::uint64_t consent_ms = consent.terms().valid_until_ms();
+    if (consent_ms == 0 || last.until_ms < consent_ms) {
+        add_if_stated(shown, "until_ms", last.until_ms);
+    }
+    const Code bar =
+        last.grant.empty() ? Code::kNoRight : reports::licence_bar(view, now, last.grant);
+    shown["running"] = bar == Code::kOk;
+    if (!last.grant.empty() && last.until_ms <= now.time.value) {
+        add_if_stated(shown, "ended_ms", last.until_ms);
+    } else if (bar != Code::kOk) {
+        shown["blocked_by"] = text(bar);
+    }
 }
 
 }  // namespace
@@ -275,6 +301,9 @@ json::object ProvisionView::holder(const wire::StatementRecord& consent) const {
     add_if_stated(shown, "until_ms", consent.terms().valid_until_ms());
     add_if_stated(shown, "ended_ms", consent.ended_ms());
     add_if_stated(shown, "end_reason", consent.end_reason());
+    if (is_running && !is_host) {
+        add_licence_state(view(), now_, consent, party, shown);
+    }
     if (is_running && !is_host && is_viewer(consent.signer())) {
         shown["withdrawal"] =
             operations_to_sign(steps::withdrawal_operations(view(), now_, code, party));

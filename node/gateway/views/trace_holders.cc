@@ -1,7 +1,9 @@
 #include "node/gateway/views/trace_holders.h"
 
+#include <algorithm>
 #include <boost/json/array.hpp>
 #include <cstdint>
+#include <map>
 #include <optional>
 #include <utility>
 
@@ -16,6 +18,8 @@
 #include "node/gateway/views/asset_access.h"
 #include "node/gateway/views/grant_terms.h"
 #include "node/index/catalogue_entry.h"
+#include "node/reports/erasure.h"
+#include "node/reports/licence_bar.h"
 #include "node/reports/owner_notices.h"
 
 namespace sanquan::node {
@@ -49,8 +53,8 @@ void TraceHolders::add_holder(const contracts::HeldGrant& grant, json::array& ho
                        {"basis", reports::basis_of_grant(view, grant.id, record)},
                        {"from_ms", std::to_string(record.valid_from_ms())},
                        {"until_ms", std::to_string(grant.until_ms)}};
-    if (grant.state != Code::kOk) {
-        shown["blocked_by"] = text(grant.state);
+    if (const Code bar = reports::licence_bar(view, now, grant.id); bar != Code::kOk) {
+        shown["blocked_by"] = text(bar);
     }
     json::object terms;
     add_revenue_terms(state_, grant.id, viewer_, terms);
@@ -105,6 +109,43 @@ json::object TraceHolders::asset_json(const std::string& code) {
             {"holders", std::move(holders)},
             {"holders_hidden", !sees_all},
             {"holders_left_off", has_more}};
+}
+
+void TraceHolders::add_deletions(const reports::Source& source, json::object& trace) const {
+    std::map<std::string, json::object*> reached;
+    const auto consider = [&](json::value& shown) {
+        const std::string code(shown.at("code").as_string().c_str());
+        if (reports::latest_withdrawal(source.state, source.context, code)) {
+            reached[code] = &shown.as_object();
+        }
+    };
+    consider(trace["asset"]);
+    std::ranges::for_each(trace["products"].as_array(), consider);
+    if (reached.empty()) {
+        return;
+    }
+    const std::string& reader = source.reader.organisation;
+    const bool guards_people = has_role(state_, reader, wire::CYBER_SECURITY_AUTHORITY);
+    const auto owed =
+        reports::owed_deletions(source, [&](const std::string& code, const std::string& holder) {
+            return reached.contains(code) && (guards_people || holder == reader ||
+                                              !reached.at(code)->at("holders_hidden").as_bool());
+        });
+    if (!owed) {
+        for (const auto& entry : reached) {
+            (*entry.second)["holders_left_off"] = !entry.second->at("holders_hidden").as_bool();
+        }
+        return;
+    }
+    for (const reports::OwedDeletion& one : *owed) {
+        json::object row{{"holder", one.holder}, {"due_ms", std::to_string(one.due_ms)}};
+        if (one.confirmed_ms != 0) {
+            row["confirmed_ms"] = std::to_string(one.confirmed_ms);
+        }
+        json::value& rows =
+            reached.at(one.asset)->emplace("deletions", json::array()).first->value();
+        rows.as_array().emplace_back(std::move(row));
+    }
 }
 
 double TraceHolders::work() const { return static_cast<double>(read_) / kTraceReadsPerToken; }

@@ -7,6 +7,7 @@
 
 #include "contracts/rights/rights_query.h"
 #include "node/gateway/views/viewer.h"
+#include "node/reports/source.h"
 
 namespace sanquan::node {
 
@@ -19,6 +20,9 @@ class TraceHolders {
 
     // A TracedAsset. The asset exists, and the viewer may list it.
     boost::json::object asset_json(const std::string& code);
+
+    // Adds `deletions` to the trace's asset and products, as far as a withdrawal of consent reaches them.
+    void add_deletions(const reports::Source& source, boost::json::object& trace) const;
 
     // For Answer::work.
     [[nodiscard]] double work() const;

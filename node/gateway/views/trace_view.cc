@@ -185,9 +185,11 @@ Result<Answer> trace_answer(const LedgerService& ledger, const journal::Journal&
         const auto scan = [&](ByteView prefix, const reports::RecordVisitor& visit) {
             return scan_records(ledger, all, {state, [] { return Status(); }}, prefix, visit);
         };
-        add_traced_deals({*state.view, scan, contracts::question_context(block), rows, Height{1},
-                          make_reader(state, *viewer), &all},
-                         stake, body);
+        const contracts::Context now = contracts::question_context(block);
+        const reports::Source source{
+            *state.view, scan, now, rows, Height{1}, make_reader(state, *viewer), &all};
+        add_traced_deals(source, stake, body);
+        holders.add_deletions(source, body);
         work += rows.work();
     }
     Answer answer = json_answer(stamp_of(state), std::move(body));

@@ -113,6 +113,25 @@ void take_certificate(Rehearsal& rehearsal, const wire::AssetRecord& asset) {
                    move);
 }
 
+// Fills in what the signer of a review would.
+wire::Operation with_rehearsed_fields(const Rehearsal& rehearsal, wire::Operation move) {
+    if (move.has_record_review()) {
+        move.mutable_record_review()->set_evidence(Bytes(kDigestBytes, 'x'));
+        move.mutable_record_review()->set_valid_until_ms(rehearsal.time_ms() + kRehearsedReviewMs);
+    }
+    return move;
+}
+
+Kind step_of_review(wire::ReviewKind kind) {
+    if (kind == wire::SECRECY) {
+        return Kind::kSecrecyReview;
+    }
+    if (kind == wire::SECURITY_REVIEW) {
+        return Kind::kSecurityReview;
+    }
+    return kind == wire::ETHICS ? Kind::kEthicsReview : Kind::kSectorReview;
+}
+
 struct Review {
     Kind step;
     wire::ReviewKind kind;
@@ -150,9 +169,7 @@ void take_review(Rehearsal& rehearsal, const wire::AssetRecord& asset, const Rev
     verdict.set_kind(review.kind);
     verdict.set_passed(true);
     verdict.set_sector(of_source);
-    wire::Operation move = step.operation;
-    move.mutable_record_review()->set_evidence(Bytes(kDigestBytes, 'x'));
-    move.mutable_record_review()->set_valid_until_ms(rehearsal.time_ms() + kRehearsedReviewMs);
+    const wire::Operation move = with_rehearsed_fields(rehearsal, step.operation);
     // The ledger would take a new verdict after a negative one, but no office owes it.
     const bool is_pointless = asset.level() >= wire::CORE || contracts::has_ended(asset.status()) ||
                               contracts::no_negative_review(question.asset, asset).refused();
@@ -288,6 +305,27 @@ std::vector<Step> office_steps(const Question& question) {
     std::vector<Step> steps = readers_own(rehearsal);
     std::ranges::move(own_edition_steps(question), std::back_inserter(steps));
     return steps;
+}
+
+void add_renewal(const Question& question, const wire::Operation& renewal,
+                 std::vector<Step>& steps) {
+    Step step{.kind = Kind::kCertify, .by = {question.reader}, .operation = renewal};
+    if (renewal.has_record_review()) {
+        step.kind = step_of_review(renewal.record_review().kind());
+        step.needs = {"evidence", "valid_until_ms"};
+    }
+    const auto is_same = [&](const Step& other) {
+        return other.kind == step.kind &&
+               other.operation.record_review().sector() == renewal.record_review().sector();
+    };
+    Rehearsal rehearsal(question);
+    // A negative verdict, also an inherited one, is lifted by an appeal and never in passing.
+    if (std::ranges::any_of(steps, is_same) ||
+        contracts::no_negative_review(question.asset, rehearsal.asset()).refused()) {
+        return;
+    }
+    rehearsal.play(std::move(step), with_rehearsed_fields(rehearsal, renewal));
+    std::ranges::move(readers_own(rehearsal), std::back_inserter(steps));
 }
 
 std::vector<Step> approval_steps(const Question& question, const wire::ListingRecord& listing) {

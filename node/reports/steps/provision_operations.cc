@@ -95,9 +95,8 @@ std::vector<wire::Operation> approval_operations(const ReadView& view,
     const std::string& party = application.signer();
     std::vector<wire::Operation> operations{consent_operation(
         code, party, std::string(contracts::statement_value(application.terms(), "purpose")))};
-    if (free_licences_of(view, context, code, party).empty()) {
-        operations.push_back(free_licence(view, context, code, party));
-    }
+    // An applicant that still has a licence asks for a longer one.
+    operations.push_back(free_licence(view, context, code, party));
     wire::MakeStatement& answer = *operations.emplace_back().mutable_make_statement();
     answer.set_form(kApplicationAnswerForm);
     answer.set_answers(application.id());

@@ -97,4 +97,8 @@ std::vector<Step> office_steps(const Question& question);
 // The same for the approval of one listing.
 std::vector<Step> approval_steps(const Question& question, const wire::ListingRecord& listing);
 
+// Adds the reader's renewal of a certificate or a review, unless `steps` has it or the ledger would refuse it.
+void add_renewal(const Question& question, const wire::Operation& renewal,
+                 std::vector<Step>& steps);
+
 }  // namespace sanquan::steps

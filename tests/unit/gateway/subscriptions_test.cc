@@ -42,7 +42,8 @@ Answer answer_in(const World& world, const std::string& who, const std::string& 
     FakeLedger ledger;
     ledger.set_state_time(world.time());
     // A report names the block that it ends with, so that block must exist.
-    if (target.starts_with("/v1/reports/") || target.starts_with("/v1/waiting")) {
+    if (target.starts_with("/v1/reports/") || target.starts_with("/v1/waiting") ||
+        target.ends_with("/trace")) {
         ledger.keep_journal();
         ledger.grow_to(2);
     }
@@ -130,6 +131,10 @@ TEST_CASE("the routes answer hosts and reviewers as their table says", "[gateway
 
 TEST_CASE("the routes of provided data answer as their table says", "[gateway][provision]") {
     run_route_table("provided.table");
+}
+
+TEST_CASE("deletions and renewals are asked for as their table says", "[gateway][erasure]") {
+    run_route_table("erasure.table");
 }
 
 TEST_CASE("a member follows the changes to its own refunds, and to no others",

@@ -185,13 +185,14 @@ export function taskLink(task: Task, { isBuyer }: Background = {}): string | und
   if (['confirm-copy', 'release-key', 'check-copy', 'settle-deposit', 'deposit-ends'].includes(kind))
     return link('order', subject);
   if (kind === 'claim-meter' || kind === 'close-meter') return link('finance', 'statement');
-  if (kind === 'copied' || kind === 'given-away') return link('trace', command.split(' ')[2]);
+  if (['copied', 'given-away', 'deletions-awaited'].includes(kind)) return link('trace', command.split(' ')[2]);
   if (kind === 'referral' && !subject.startsWith('ST-')) return link('alert', subject);
   if (kind === 'step' || kind === 'rejected') return link('product', subject, { tab: 'sale' });
   if (kind === 'vote') return link('proposal', subject);
   if (kind === 'confirm') return recordLink(`organisation/${subject}`);
   if (kind === 'negotiate') return link(isBuyer ? 'purchases' : 'products', 'offers');
   if (kind === 'listing-ends') return link('product', subject);
+  if (kind === 'delete-copy' || command.startsWith('sanquan apply ')) return link('product', task.asset);
   if (kind === 'grant-ends') return link('purchases', 'licences');
   if (['decide-stop', 'judge-answer', 'ratify', 'revoked'].includes(kind)) return stopLink(subject);
   if (subject.startsWith('ST-')) return recordLink(`statement/${subject}`);

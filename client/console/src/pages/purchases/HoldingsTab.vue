@@ -2,6 +2,7 @@
 <script setup lang="ts">
 import type { api, wire } from '@sanquan/client';
 import { assetTitle, count, date, link, LoadState, planName, t, useLoad } from '../../frame';
+import { barText } from '../../shared/assets/bar';
 import ActionButtons from '../../shared/forms/ActionButtons.vue';
 import { openPlans } from '../../shared/listings/renewal';
 import ItemList from '../../shared/lists/ItemList.vue';
@@ -25,8 +26,8 @@ function pageOf({ asset, renews, licences }: api.Holding): string {
 }
 const planOf = ({ licences, renews }: api.Holding) =>
   licences.find(({ order }) => order === renews)?.plan as wire.Plan | undefined;
-const renewal = ({ asset, renews, running }: api.Holding) =>
-  renews ? [openPlans(asset, running ? t('续订', 'Renew') : t('再次购买', 'Buy again'))] : [];
+const renewal = ({ asset, renews, running, blocked_by }: api.Holding) =>
+  renews && !blocked_by ? [openPlans(asset, running ? t('续订', 'Renew') : t('再次购买', 'Buy again'))] : [];
 </script>
 
 <template>
@@ -49,9 +50,11 @@ const renewal = ({ asset, renews, running }: api.Holding) =>
         <h2>
           <a :href="pageOf(item)" translate="no">{{ assetTitle(item.asset) }}</a>
           <span v-if="item.subscription" class="badge">{{ t('订阅', 'Subscription') }}</span>
-          <span v-if="item.running" class="badge good">{{ t('有效', 'Running') }}</span>
+          <span v-if="item.blocked_by" class="badge bad">{{ t('不可用', 'Barred') }}</span>
+          <span v-else-if="item.running" class="badge good">{{ t('有效', 'Running') }}</span>
           <span v-else class="badge warn">{{ t('已终止', 'Ended') }}</span>
         </h2>
+        <p v-if="item.blocked_by">{{ barText(item.blocked_by) }}</p>
         <p class="desk-facts">
           <bdi v-if="planOf(item)?.name" translate="no">{{ planName(planOf(item)) }}</bdi>
           <span>{{ t('期限至', 'Until') }} {{ date(item.until_ms) }}</span>
@@ -60,7 +63,7 @@ const renewal = ({ asset, renews, running }: api.Holding) =>
       </div>
       <ActionButtons :actions="renewal(item)">
         <a :href="pageOf(item)">{{
-          item.subscription && item.running ? t('下载各版', 'Download editions') : t('查看', 'Open')
+          item.subscription && item.running && !item.blocked_by ? t('下载各版', 'Download editions') : t('查看', 'Open')
         }}</a>
       </ActionButtons>
     </ItemList>

@@ -3,6 +3,7 @@
 import { computed, ref } from 'vue';
 import { AssetName, date, explain, get, link, LoadState, PartyName, percent, t, useLoad, word } from '../../frame';
 import { ElButton } from '../../frame/widgets';
+import { barText } from '../../shared/assets/bar';
 import { addedText, revoke } from '../../shared/assets/grants';
 import RecordStops from '../../shared/assets/RecordStops.vue';
 import ActionButtons from '../../shared/forms/ActionButtons.vue';
@@ -53,7 +54,8 @@ const groups = computed(() => {
           <h2>
             <AssetName :code="item.grant.asset" />
             <span class="badge">{{ word(item.grant.right) }}</span>
-            <span v-if="item.state === 'OK'" class="badge good">{{ t('有效', 'In force') }}</span>
+            <span v-if="item.blocked_by" class="badge bad">{{ t('不可用', 'Barred') }}</span>
+            <span v-else-if="item.state === 'OK'" class="badge good">{{ t('有效', 'In force') }}</span>
             <span v-else class="badge bad">{{ t('当前无效', 'Not in force') }}</span>
           </h2>
           <p class="desk-facts">
@@ -69,6 +71,7 @@ const groups = computed(() => {
             >
           </p>
           <p v-if="item.state !== 'OK'">{{ explain(item.state) }}</p>
+          <p v-else-if="item.blocked_by">{{ barText(item.blocked_by) }}</p>
           <RecordStops v-if="item.revocation" :subject="`grant/${item.id}`" />
         </div>
         <ActionButtons :actions="mayRevoke(item) ? [revoke(item)] : []">

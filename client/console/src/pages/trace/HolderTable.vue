@@ -1,7 +1,8 @@
 <script setup lang="ts">
 // Those who hold a right to one asset, and what they gave for it.
 import type { api } from '@sanquan/client';
-import { AssetName, PartyName, date, explain, percent, t } from '../../frame';
+import { AssetName, PartyName, date, percent, t } from '../../frame';
+import { barText } from '../../shared/assets/bar';
 import OwnerList from '../../shared/assets/OwnerList.vue';
 import ActionButtons from '../../shared/forms/ActionButtons.vue';
 import SomeOf from '../../shared/lists/SomeOf.vue';
@@ -45,7 +46,7 @@ defineProps<{ asset: api.TracedAsset }>();
             <td>{{ one.newest_edition ?? '–' }}</td>
             <td>
               {{ date(one.until_ms) }}
-              <div v-if="one.blocked_by" class="muted">{{ explain(one.blocked_by) }}</div>
+              <div v-if="one.blocked_by" class="muted">{{ barText(one.blocked_by) }}</div>
             </td>
             <td class="no-print"><ActionButtons :actions="[proofAction(asset.code, one.holder)]" /></td>
           </tr>
@@ -63,6 +64,16 @@ defineProps<{ asset: api.TracedAsset }>();
   <p v-if="asset.open">
     {{ t('该资产为开放数据，他人无需许可即可获取。', 'It is open data, so others can fetch it without a licence.') }}
   </p>
+  <div v-if="asset.deletions" data-test="deletions">
+    <p>{{ t('有个人撤回了同意，以下持有方须删除副本：', 'Consent was withdrawn, so these holders must delete their copies:') }}</p>
+    <SomeOf v-slot="{ shown }" :items="asset.deletions">
+      <p v-for="one in shown" :key="one.holder" class="desk-facts">
+        <PartyName :id="one.holder" />
+        <span v-if="one.confirmed_ms" class="badge good">{{ t('已确认', 'Confirmed') }} {{ date(one.confirmed_ms) }}</span>
+        <span v-else class="badge warn">{{ t('尚未确认，截止', 'Not yet confirmed, due') }} {{ date(one.due_ms) }}</span>
+      </p>
+    </SomeOf>
+  </div>
   <ActionButtons :actions="[proofAction(asset.code)]" />
 </template>
 

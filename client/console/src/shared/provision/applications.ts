@@ -1,7 +1,7 @@
 // Applying for data, and the provider's answer. The node composes what an approval signs.
 import type { api, wire } from '@sanquan/client';
 import { t } from '../../frame';
-import { action, primary, reasonField, withReason, type Action } from '../forms/form';
+import { action, primary, reasonField, withReason, type Action, type Form } from '../forms/form';
 import { loadList, myId } from '../records/records';
 import { valuesOf } from '../records/statements';
 import { checkLength, oneLine, type Provision } from './provision';
@@ -13,8 +13,7 @@ export const isUndecided = ({ status }: DataApplication) => status === 'OPEN' ||
 export const loadDataApplications = (query: Record<string, string>) =>
   loadList('/v1/applications', (page: api.DataApplicationPage) => page.applications, query);
 
-export const applyFor = ({ asset, provider }: Provision) =>
-  primary(t('申请使用', 'Apply for this data'), () => ({
+const applicationForm = ({ asset, provider }: Provision): Form => ({
     note: t(
       '申请内容将记入账本，请勿填写个人信息。',
       'The ledger keeps your application, so write nothing personal in it.',
@@ -35,7 +34,10 @@ export const applyFor = ({ asset, provider }: Provision) =>
         { make_statement: { form: 'data-application', subject: `asset/${asset}`, addressees: [provider], values } },
       ];
     },
-  }));
+});
+
+export const applyFor = (provision: Provision) => primary(t('申请使用', 'Apply for this data'), () => applicationForm(provision));
+export const applyForLonger = (provision: Provision) => action(t('申请延期', 'Ask for a longer term'), () => applicationForm(provision));
 
 export function approvalOf(application?: DataApplication): wire.Operation[] {
   if (application?.approval?.length) return application.approval as wire.Operation[];

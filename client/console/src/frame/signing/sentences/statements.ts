@@ -48,6 +48,8 @@ function checkBooked(holder: string, asked: decoded.MakeStatement | undefined, {
 const OWN = new Map<string, Own>(
   Object.entries<Own>({
     ...provisionDeeds,
+    'copy-deletion': ({ about }) =>
+      t(`确认已删除依${about}取得的数据副本`, `confirm the deletion of the copies obtained under ${about}`),
     'membership-request': ({ to }) => t(`向${to}申请入会`, `ask ${to} for admission as a member`),
     'deposit-notice'({ to, take }) {
       const sum = sumOf(take('amount'));

@@ -7,7 +7,7 @@ import NoForwarder from '../../../shared/downloads/NoForwarder.vue';
 import { reachesSellers } from '../../../shared/downloads/seller';
 import ActionButtons from '../../../shared/forms/ActionButtons.vue';
 import ApplicationFacts from '../../../shared/provision/ApplicationFacts.vue';
-import { applicationActions, applyFor, isUndecided } from '../../../shared/provision/applications';
+import { applicationActions, applyFor, applyForLonger, isUndecided } from '../../../shared/provision/applications';
 import type { Provision } from '../../../shared/provision/provision';
 import { sourceOf } from './sources';
 
@@ -15,7 +15,8 @@ const { provision } = defineProps<{ provision: Provision }>();
 const actions = computed(() => {
   const { application, held, obtainable, provider } = provision;
   if (application && isUndecided(application)) return applicationActions(application);
-  return obtainable && !held && provider !== me.value?.id ? [applyFor(provision)] : [];
+  if (!obtainable || provider === me.value?.id) return [];
+  return [held ? applyForLonger(provision) : applyFor(provision)];
 });
 </script>
 

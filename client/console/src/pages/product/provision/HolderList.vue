@@ -2,7 +2,7 @@
 <script setup lang="ts">
 import type { api } from '@sanquan/client';
 import { computed } from 'vue';
-import { count, date, LoadState, may, PartyName, t, useLoad, visible } from '../../../frame';
+import { count, date, explain, LoadState, may, PartyName, t, useLoad, visible } from '../../../frame';
 import ActionButtons from '../../../shared/forms/ActionButtons.vue';
 import ItemList from '../../../shared/lists/ItemList.vue';
 import { loadDownloads } from '../../../shared/provision/downloads';
@@ -43,10 +43,13 @@ const downloadsBy = (holder: string) =>
             <span v-if="reported.data && item.role !== 'host'"
               >{{ t('下载次数：', 'Downloads: ') }}{{ downloadsBy(item.holder) }}</span
             >
-            <span v-if="!item.running" class="badge warn"
+            <span v-if="item.running && item.until_ms">{{ t('期限至', 'Until') }} {{ date(item.until_ms) }}</span>
+            <span v-if="item.blocked_by" class="badge bad">{{ t('不可用', 'Barred') }}</span>
+            <span v-else-if="!item.running" class="badge warn"
               >{{ t('已终止', 'Ended') }} {{ item.ended_ms && date(item.ended_ms) }}</span
             >
           </p>
+          <p v-if="item.blocked_by">{{ explain(item.blocked_by) }}</p>
           <p v-if="item.end_reason" translate="no">{{ visible(item.end_reason) }}</p>
         </div>
         <ActionButtons

@@ -40,7 +40,7 @@ function verdictOf(held: api.Grant): { tone: string; label: string; why?: string
   const change = changeSince(held, Number(rights.value?.stamp.time_ms), answer.data?.askedMs ?? 0);
   if (change === 'began') return { tone: 'warn', label: t('期限已开始', 'Term has begun') };
   if (change === 'ended') return { tone: 'bad', label: t('期限已届满', 'Term has ended') };
-  const stop = [held.state, rights.value?.state].find((state) => state !== 'OK');
+  const stop = [held.state, rights.value?.state, held.blocked_by].find((state) => state !== 'OK');
   if (!stop) return { tone: 'good', label: t('有效', 'In force') };
   return { tone: 'bad', label: t('不可行使', 'Not usable'), why: stop === rights.value?.state ? '' : explain(stop) };
 }
