@@ -469,6 +469,7 @@ paths:
                   count: {type: integer, description: "The highest number"}
                   series: {$ref: "#/components/schemas/Series"}
                   editions: {type: array, items: {$ref: "#/components/schemas/Edition"}}
+                  consent_withdrawn: {type: array, items: {$ref: "#/components/schemas/Hex"}, description: "For members, on the page with edition 1: the contents that a withdrawal of consent bars, also former ones without an edition"}
                   next_after: {type: integer, description: "Absent on the last page, and with `newest`"}
                   next_before: {type: integer, description: "With `newest`; absent on the last page"}
                   undeliverable: {$ref: "#/components/schemas/UndeliverableRecord", description: "If the caller's own server has reported that"}

@@ -61,7 +61,16 @@ std::map<std::string, std::set<Bytes>> barred_contents(const ReadView& view,
     if (count == 0) {
         return barred;
     }
-    add(contracts::peek_asset(view, code)->content());
+    const auto asset = contracts::peek_asset(view, code);
+    add(asset->content());
+    // Content that was processed without a note has no edition.
+    for (std::uint32_t number = 1; number <= asset->processings(); ++number) {
+        const auto record =
+            contracts::peek<wire::ProcessingRecord>(view, keys::processing(code, number));
+        if (record && !record->steps().empty()) {
+            add(record->steps(0).input());
+        }
+    }
     // A withdrawal reaches all earlier content, so the first edition spares most series the walk.
     const bool has_own = !contracts::twins_of(view, code).record.standing().empty();
     for (std::uint32_t number = 1; number <= count && (number == 1 || has_own || !barred.empty());
@@ -168,15 +177,15 @@ std::optional<wire::StatementRecord> latest_withdrawal(const ReadView& view,
     return latest;
 }
 
-std::set<Bytes> contents_to_erase(const ReadView& view, const contracts::Context& now,
-                                  const std::string& code) {
+std::set<Bytes> withdrawn_contents(const ReadView& view, const contracts::Context& now,
+                                   const std::string& code, bool only_final) {
     std::set<Bytes> found;
     // Without the policy, the content is still on sale.
     if (!contracts::policy_applies(view, now.height)) {
         return found;
     }
     for (auto& [id, contents] : barred_contents(view, now, code)) {
-        if (is_withdrawal_final(view, now, code, id)) {
+        if (!only_final || is_withdrawal_final(view, now, code, id)) {
             found.merge(contents);
         }
     }

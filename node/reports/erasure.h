@@ -18,9 +18,9 @@ std::optional<wire::StatementRecord> latest_withdrawal(const ReadView& view,
                                                        const contracts::Context& now,
                                                        const std::string& code);
 
-// The barred contents that a host deletes unasked, because the owners have certified the deletion or no appeal is left.
-std::set<Bytes> contents_to_erase(const ReadView& view, const contracts::Context& now,
-                                  const std::string& code);
+// The contents that such withdrawals bar. One is final once the owners have certified the deletion, or no appeal is left.
+std::set<Bytes> withdrawn_contents(const ReadView& view, const contracts::Context& now,
+                                   const std::string& code, bool only_final);
 
 // SECURITY: its holder reads this, so it does not name the withdrawal, whose signer may be the person.
 struct OwedDeletion {

@@ -211,6 +211,9 @@ Result<std::vector<SpareCopy>> plan_host_cleaning(const SellerLedger& seller, Ho
     for (const auto& [asset, copies] : by_asset) {
         SANQUAN_TRY_ASSIGN(const auto editions, load_every_edition(*seller.ledger, asset, ""));
         const SpareByContent spare = find_off_sale(asset, copies, editions, /*is_unlisted=*/false);
+        SANQUAN_TRY_ASSIGN(const auto first, api::EditionPage::read(seller.ledger->get(
+                                                 "/v1/assets/" + asset + "/editions?limit=1")));
+        const auto withdrawn = first.consent_withdrawn();
         // Until there is a cleaned edition, a sample can only have rows of a barred one.
         const bool bars_samples =
             !editions.empty() && std::ranges::all_of(editions, [](const auto& edition) {
@@ -220,7 +223,8 @@ Result<std::vector<SpareCopy>> plan_host_cleaning(const SellerLedger& seller, Ho
             const auto found = spare.find(copy.fingerprint);
             if (found != spare.end() && found->second.reason != SpareReason::kUnclaimed) {
                 barred.emplace_back(found->second).host = host.host();
-            } else if (bars_samples && samples.contains(copy.fingerprint)) {
+            } else if (std::ranges::count(withdrawn, copy.fingerprint) > 0 ||
+                       (bars_samples && samples.contains(copy.fingerprint))) {
                 barred.push_back({asset, copy, 0, SpareReason::kConsentWithdrawn, host.host()});
             }
         }

@@ -24,6 +24,7 @@
 #include "node/gateway/views/present_time.h"
 #include "node/gateway/views/record_access.h"
 #include "node/gateway/views/series_view.h"
+#include "node/reports/erasure.h"
 
 namespace sanquan::node {
 namespace {
@@ -124,6 +125,18 @@ Result<AskedLicence> read_asked_licence(const RouteContext& context, const State
                 "sanquan holdings");
 }
 
+void add_withdrawn_contents(const ReadView& view, const contracts::BlockContext& block,
+                            const std::string& code, json::object& body) {
+    json::array contents;
+    for (const Bytes& content : reports::withdrawn_contents(
+             view, contracts::question_context(block), code, /*only_final=*/false)) {
+        contents.emplace_back(to_hex(content));
+    }
+    if (!contents.empty()) {
+        body["consent_withdrawn"] = std::move(contents);
+    }
+}
+
 Result<Answer> list_editions(const RouteContext& context, const Call& call,
                              const MaybeViewer& viewer) {
     const std::string& code = call.value("code");
@@ -155,6 +168,9 @@ Result<Answer> list_editions(const RouteContext& context, const Call& call,
     }
     if (viewer) {
         add_undeliverable(view, block, code, viewer->organisation, body);
+    }
+    if (viewer && range.after == 0) {
+        add_withdrawn_contents(view, block, code, body);
     }
     Answer answer = json_answer(stamp_of(state), std::move(body));
     answer.work = size / kEditionsPerToken;

@@ -114,7 +114,7 @@ json::object hosted_asset_json(const StateSnapshot& state, const contracts::Bloc
         shown["sample"] = to_hex(contracts::consented_sample(view, now, code));
     }
     json::array erased;
-    for (const Bytes& content : reports::contents_to_erase(view, now, code)) {
+    for (const Bytes& content : reports::withdrawn_contents(view, now, code, /*only_final=*/true)) {
         erased.emplace_back(to_hex(content));
     }
     if (!erased.empty()) {

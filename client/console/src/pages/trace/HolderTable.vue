@@ -65,12 +65,23 @@ defineProps<{ asset: api.TracedAsset }>();
     {{ t('该资产为开放数据，他人无需许可即可获取。', 'It is open data, so others can fetch it without a licence.') }}
   </p>
   <div v-if="asset.deletions" data-test="deletions">
-    <p>{{ t('有个人撤回了同意，以下持有方须删除副本：', 'Consent was withdrawn, so these holders must delete their copies:') }}</p>
+    <p>
+      {{
+        t(
+          '有个人撤回了同意，以下持有方须删除副本：',
+          'Consent was withdrawn, so these holders must delete their copies:',
+        )
+      }}
+    </p>
     <SomeOf v-slot="{ shown }" :items="asset.deletions">
       <p v-for="one in shown" :key="one.holder" class="desk-facts">
         <PartyName :id="one.holder" />
-        <span v-if="one.confirmed_ms" class="badge good">{{ t('已确认', 'Confirmed') }} {{ date(one.confirmed_ms) }}</span>
-        <span v-else class="badge warn">{{ t('尚未确认，截止', 'Not yet confirmed, due') }} {{ date(one.due_ms) }}</span>
+        <span v-if="one.confirmed_ms" class="badge good"
+          >{{ t('已确认', 'Confirmed') }} {{ date(one.confirmed_ms) }}</span
+        >
+        <span v-else class="badge warn"
+          >{{ t('尚未确认，截止', 'Not yet confirmed, due') }} {{ date(one.due_ms) }}</span
+        >
       </p>
     </SomeOf>
   </div>

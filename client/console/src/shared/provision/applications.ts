@@ -14,30 +14,32 @@ export const loadDataApplications = (query: Record<string, string>) =>
   loadList('/v1/applications', (page: api.DataApplicationPage) => page.applications, query);
 
 const applicationForm = ({ asset, provider }: Provision): Form => ({
-    note: t(
-      '申请内容将记入账本，请勿填写个人信息。',
-      'The ledger keeps your application, so write nothing personal in it.',
-    ),
-    fields: [
-      {
-        name: 'purpose',
-        wide: true,
-        label: t('用途', 'Purpose'),
-        hint: t('例如：科研。', 'For example: research.'),
-        check: checkLength,
-      },
-      { ...reasonField(), kind: 'long', check: checkLength },
-    ],
-    operations({ purpose, reason }) {
-      const values = valuesOf({ purpose: oneLine(purpose), reason: oneLine(reason) });
-      return [
-        { make_statement: { form: 'data-application', subject: `asset/${asset}`, addressees: [provider], values } },
-      ];
+  note: t(
+    '申请内容将记入账本，请勿填写个人信息。',
+    'The ledger keeps your application, so write nothing personal in it.',
+  ),
+  fields: [
+    {
+      name: 'purpose',
+      wide: true,
+      label: t('用途', 'Purpose'),
+      hint: t('例如：科研。', 'For example: research.'),
+      check: checkLength,
     },
+    { ...reasonField(), kind: 'long', check: checkLength },
+  ],
+  operations({ purpose, reason }) {
+    const values = valuesOf({ purpose: oneLine(purpose), reason: oneLine(reason) });
+    return [
+      { make_statement: { form: 'data-application', subject: `asset/${asset}`, addressees: [provider], values } },
+    ];
+  },
 });
 
-export const applyFor = (provision: Provision) => primary(t('申请使用', 'Apply for this data'), () => applicationForm(provision));
-export const applyForLonger = (provision: Provision) => action(t('申请延期', 'Ask for a longer term'), () => applicationForm(provision));
+export const applyFor = (provision: Provision) =>
+  primary(t('申请使用', 'Apply for this data'), () => applicationForm(provision));
+export const applyForLonger = (provision: Provision) =>
+  action(t('申请延期', 'Ask for a longer term'), () => applicationForm(provision));
 
 export function approvalOf(application?: DataApplication): wire.Operation[] {
   if (application?.approval?.length) return application.approval as wire.Operation[];
