@@ -213,11 +213,13 @@ def comes_back_from_a_backup(stall: Stall, host: Service, asset: str, in_store: 
 
 
 def deletes_a_stopped_edition(stall: Stall, asset: str) -> None:
+    """Only edition 2 is on the disk, since edition 1 was uploaded again into the store."""
     copies = stall.folder / "hosted" / stall.owner / "editions" / asset
     stall.play.cli("edition", "stop", asset, "2", "--reason", "secret", "--as", "secrecy-authority")
-    for flag, left in (("--dry-run", 2), ("--yes", 1)):
+    for flag, left in (("--dry-run", 1), ("--yes", 0)):
         said = stall.play.cli("serve", "clean", flag, "--as", stall.owner).stdout
-        expect(f"{flag} leaves {left} at the host: {said}", "at the host" in said and len(list(copies.iterdir())) == left)
+        kept = [file.name for file in copies.glob("*") if file.read_bytes().startswith(b"day,rain")]
+        expect(f"{flag} leaves {left} at the host: {kept}\n{said}", "at the host" in said and len(kept) == left)
 
 
 def leaves(hosted: Hosted) -> None:

@@ -17,6 +17,7 @@
 #include "client/cli/shell/confirm.h"
 #include "client/import/catalogues/text.h"
 #include "client/support/aliases.h"
+#include "client/support/directory.h"
 #include "client/support/error_text.h"
 #include "client/support/shell_word.h"
 #include "client/support/visible.h"
