@@ -525,6 +525,7 @@ paths:
                 required: [stamp]
                 properties:
                   inspections: {$ref: "#/components/schemas/FileInspections"}
+                  inspections_v2: {$ref: "#/components/schemas/FileInspections", description: "In place of `inspections`, if the file must be compared by the signed layout"}
                   stamp: {$ref: "#/components/schemas/Stamp"}
         "400": {$ref: "#/components/responses/Problem"}
         "401": {$ref: "#/components/responses/Problem"}
@@ -4057,6 +4058,7 @@ components:
         grant: {type: string, description: "With `held`: the grant under which the caller fetches the file"}
         application: {$ref: "#/components/schemas/DataApplication", description: "The caller's newest; only of a single dataset"}
         inspections: {$ref: "#/components/schemas/FileInspections", description: "Only of a single dataset"}
+        inspections_v2: {$ref: "#/components/schemas/FileInspections", description: "In place of `inspections`, if the file must be compared by the signed layout"}
         withdrawal: {type: array, items: {$ref: "#/components/schemas/Operation"}, description: "For its provider, of a single dataset: what to sign to withdraw it"}
     DataApplication:
       type: object
@@ -4128,6 +4130,7 @@ components:
         trial_used: {type: boolean, description: "Of a trial, for members: the caller has had its trial of the asset"}
         customers: {type: integer, description: "For the seller, on a single listing: how many organisations have a running licence for the asset from it"}
         inspections: {$ref: "#/components/schemas/FileInspections", description: "Only of a single listing, from rules version 5"}
+        inspections_v2: {$ref: "#/components/schemas/FileInspections", description: "In place of `inspections`, if the file must be compared by the signed layout"}
     FileInspections:
       description: The signers' word about one file. Validators never see the data
       type: object
@@ -4135,6 +4138,7 @@ components:
       properties:
         file: {$ref: "#/components/schemas/Hex", description: "The fingerprint"}
         may_sign: {type: boolean, description: "The caller's organisation may sign an inspection of this asset"}
+        knows_layouts: {type: boolean, description: "The node shows signed layouts"}
         seller: {$ref: "#/components/schemas/SignedInspection"}
         office: {$ref: "#/components/schemas/SignedInspection", description: "It outweighs the seller's"}
         latest: {$ref: "#/components/schemas/SignedInspection", description: "The seller's newest, of any file. A listing leaves it out"}
@@ -4163,6 +4167,20 @@ components:
         rows: {type: integer}
         repeated_rows: {type: integer}
         repeated_rows_estimated: {type: boolean}
+        layout:
+          title: InspectedLayout
+          description: How the file was read. What is absent is guessed for each table
+          type: object
+          properties:
+            title_rows: {type: integer}
+            header_rows: {type: integer, description: "How many rows of headings follow the titles"}
+            delimiter: {type: string}
+            quoting: {type: boolean}
+            schema: {type: string, description: "A Table Schema in JSON that says how cells are written"}
+            doubtful: {type: boolean, description: "The headings may be a row of data"}
+            new_reading: {type: boolean, description: "Version 1 of the inspector finds other rows or names"}
+            hides_tables: {type: boolean, description: "Numbers stand for the names of files and sheets"}
+            hides_columns: {type: boolean, description: "Numbers stand for the names of columns"}
         identifiers: {type: integer}
         sheets:
           type: array

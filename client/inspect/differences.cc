@@ -5,6 +5,7 @@
 #include <map>
 #include <set>
 
+#include "client/inspect/hidden_names.h"
 #include "client/inspect/inspection_text.h"
 #include "client/support/visible.h"
 
@@ -13,13 +14,6 @@ namespace {
 
 // BOUND: a file may have thousands of columns, and a person reads these sentences.
 constexpr std::size_t kDifferencesToldMax = 12;
-
-// A column without a heading is named by its place, as "#3".
-bool has_own_heading(const Column& column) {
-    const bool is_numbered = column.name.size() > 1 && column.name.starts_with('#') &&
-                             column.name.find_first_not_of("0123456789", 1) == std::string::npos;
-    return !is_numbered && column.name != kNotesColumn;
-}
 
 void add_total_differences(const Language& language, const Inspection& stated,
                            const Inspection& counted, std::vector<std::string>& found) {
@@ -79,6 +73,12 @@ bool is_comparable(const Inspection& stated) {
     return stated.is_inspected() && stated.version == kInspectorVersion;
 }
 
+bool is_read_alike(const Inspection& stated, const Inspection& counted) {
+    return is_comparable(stated) &&
+           (stated.layout.dialect != Dialect() || stated.layout.is_new_reading ||
+            !counted.layout.is_new_reading);
+}
+
 std::vector<std::string> differences(const Language& language, const Inspection& stated,
                                      const Inspection& counted, std::uint64_t omitted_columns) {
     if (!stated.is_inspected()) {
@@ -90,7 +90,8 @@ std::vector<std::string> differences(const Language& language, const Inspection&
     std::vector<std::string> found;
     add_total_differences(language, stated, counted, found);
     std::map<std::string, const Column*> unmatched;
-    for (const Column& column : counted.columns) {
+    const Inspection named_alike = with_hidden_names(counted, stated.layout);
+    for (const Column& column : named_alike.columns) {
         unmatched[column.label()] = &column;
     }
     std::vector<std::string> missing;

@@ -16,6 +16,9 @@ std::string column_names_text(const Language& language, const std::vector<std::s
 // Whether this program would have to count the same.
 bool is_comparable(const Inspection& stated);
 
+// Whether a difference is proven. The console guesses a layout as version 1 did, so it may read an honest file otherwise.
+bool is_read_alike(const Inspection& stated, const Inspection& counted);
+
 // One sentence for each difference, without a line end. The signer names the version, so the size,
 // the rows and the names are compared even if `stated` is not comparable.
 // `omitted_columns` is how many columns of a very wide file `stated` says that it leaves out.

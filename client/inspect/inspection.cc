@@ -3,11 +3,16 @@
 #include <algorithm>
 #include <functional>
 #include <numeric>
+#include <optional>
+#include <set>
 #include <utility>
 
+#include "client/inspect/declared_cells.h"
 #include "client/inspect/rows/row_source.h"
 #include "client/inspect/scan/rest_search.h"
 #include "client/inspect/scan/table_counts.h"
+#include "client/support/answer.h"
+#include "ledger/codec/strict_json.h"
 
 namespace sanquan::inspect {
 namespace {
@@ -22,8 +27,40 @@ Column make_counted_column(const std::string& name, const IdentifierCounts& kind
     return column;
 }
 
+// A part of the dialect, as long as all tables agree on it.
+template <typename Part>
+class CommonPart {
+  public:
+    void add(const std::optional<Part>& part) {
+        if (part) {
+            is_mixed_ = is_mixed_ || (last_ && last_ != part);
+            last_ = part;
+        }
+    }
+    [[nodiscard]] std::optional<Part> get() const { return is_mixed_ ? std::nullopt : last_; }
+
+  private:
+    std::optional<Part> last_;
+    bool is_mixed_ = false;
+};
+
 class Inspector final : public RowSink {
   public:
+    explicit Inspector(const Layout& layout) : stated_(layout.dialect) {
+        if (const auto rules = parse_strict_json(layout.schema); rules && rules->is_object()) {
+            rules_ = rules->get_object();
+        }
+    }
+
+    [[nodiscard]] Dialect stated_dialect() const override { return stated_; }
+    void note_dialect(const Dialect& used) override {
+        top_.add(used.top);
+        delimiter_.add(used.delimiter);
+        quoting_.add(used.has_quoting);
+    }
+    void note_doubtful_headings() override { result_.layout.is_doubtful = true; }
+    void note_new_reading() override { result_.layout.is_new_reading = true; }
+
     void begin_table(const std::string& name) override {
         sheet_ = public_name(name, result_.sheets.size());
         while (std::ranges::count(result_.sheets, sheet_, &SheetRows::name) > 0) {
@@ -33,8 +70,16 @@ class Inspector final : public RowSink {
     void add_column(const std::string& name) override {
         names_.push_back(public_name(name, names_.size()));
         table_.columns.emplace_back();
+        if (!rules_.empty()) {
+            declared_.emplace_back(rules_, name);
+        }
     }
-    void add_row(Cells cells) override { table_.add_row(cells); }
+    void add_row(Cells cells) override {
+        table_.add_row(cells);
+        for (std::size_t i = 0; i < std::min(cells.size(), declared_.size()); ++i) {
+            declared_[i].add(cells[i]);
+        }
+    }
     void add_margin(Cells cells) override { notes_.add_line(cells); }
     RestSearch* rest_search() override { return &rest_; }
     void end_table() override {
@@ -44,7 +89,10 @@ class Inspector final : public RowSink {
             column.sheet = sheet_;
             column.empty = table_.rows - counts.filled;
             if (column.identifiers == 0) {
-                column.type = type_name(counts.type);
+                column.type = type_name(declared_.empty() ? counts.type : declared_[i].type());
+            }
+            if (!declared_.empty() && declared_[i].needs_field()) {
+                needed_fields_.insert(names_[i]);
             }
             result_.columns.push_back(std::move(column));
         }
@@ -56,6 +104,7 @@ class Inspector final : public RowSink {
         result_.is_repeated_estimated |= table_.repeats.is_estimated();
         table_ = TableCounts();
         names_.clear();
+        declared_.clear();
     }
     void skip_file(const std::string& /*name*/, const Error& reason) override {
         if (result_.detail.empty()) {
@@ -64,6 +113,11 @@ class Inspector final : public RowSink {
     }
 
     Inspection finish(const Status& read, std::uint64_t bytes) {
+        result_.layout.dialect = {top_.get(), delimiter_.get(), quoting_.get()};
+        result_.layout.schema = needed_rules();
+        if (rest_.found() != IdentifierCounts{}) {
+            note_new_reading();
+        }
         const bool has_table = !result_.sheets.empty();
         if (result_.sheets.size() == 1) {
             result_.sheets.clear();
@@ -79,6 +133,8 @@ class Inspector final : public RowSink {
         }
         if (!read || !has_table) {
             Inspection unread;
+            unread.layout.is_doubtful = result_.layout.is_doubtful;
+            unread.layout.is_new_reading = result_.layout.is_new_reading;
             unread.not_inspected =
                 !read && read.error().code == Code::kTooLong ? "too_large" : "unreadable";
             unread.detail = read ? result_.detail : read.error().context;
@@ -105,6 +161,25 @@ class Inspector final : public RowSink {
         return "#" + std::to_string(index + 1);
     }
 
+    // A statement has little room, so it leaves out the fields that change nothing.
+    [[nodiscard]] std::string needed_rules() const {
+        boost::json::object rules = rules_;
+        boost::json::array& fields = rules["fields"].emplace_array();
+        for (const auto& field : member_objects(rules_, "fields")) {
+            if (needed_fields_.contains(member_text(field, "name"))) {
+                fields.emplace_back(field);
+            }
+        }
+        return cell_rules(rules);
+    }
+
+    Dialect stated_;
+    CommonPart<TopRows> top_;
+    CommonPart<char> delimiter_;
+    CommonPart<bool> quoting_;
+    boost::json::object rules_;
+    std::vector<DeclaredColumn> declared_;  // empty without rules
+    std::set<std::string> needed_fields_;
     Inspection result_;
     std::string sheet_;
     std::vector<std::string> names_;
@@ -132,8 +207,9 @@ std::uint64_t Inspection::rows_of(const Column& column) const {
     return sheet == sheets.end() ? rows : sheet->rows;
 }
 
-Result<Inspection> inspect_file(const std::filesystem::path& file, const Language& language) {
-    Inspector inspector;
+Result<Inspection> inspect_file(const std::filesystem::path& file, const Language& language,
+                                const Layout& layout) {
+    Inspector inspector(layout);
     const Status read = load_rows(file, inspector, language);
     if (!read && read.error().code != Code::kBadEncoding && read.error().code != Code::kTooLong) {
         return fail(read.error().code, read.error().context);
@@ -143,8 +219,8 @@ Result<Inspection> inspect_file(const std::filesystem::path& file, const Languag
     return inspector.finish(read, has_no_size ? 0 : bytes);
 }
 
-Inspection inspect_bytes(std::string_view bytes, const Language& language) {
-    Inspector inspector;
+Inspection inspect_bytes(std::string_view bytes, const Language& language, const Layout& layout) {
+    Inspector inspector(layout);
     return inspector.finish(read_rows(bytes, inspector, language), bytes.size());
 }
 

@@ -10,13 +10,14 @@
 #include <string_view>
 #include <vector>
 
+#include "client/inspect/layout.h"
 #include "client/support/language.h"
 #include "ledger/base/result.h"
 
 namespace sanquan::inspect {
 
 // Raise it whenever the same file would get other counts. Only results of one version can contradict each other.
-inline constexpr std::uint64_t kInspectorVersion = 1;
+inline constexpr std::uint64_t kInspectorVersion = 2;
 
 enum class Identifier : std::uint8_t { kIdNumber, kMobile, kBankCard, kEmail };
 inline constexpr std::array<const char*, 4> kIdentifierNames = {"id_number", "mobile", "bank_card",
@@ -62,6 +63,7 @@ struct Inspection {
     bool is_repeated_estimated = false;
     std::vector<SheetRows> sheets;  // empty unless the file holds several tables
     std::vector<Column> columns;
+    Layout layout;
 
     [[nodiscard]] bool is_inspected() const { return not_inspected.empty(); }
     [[nodiscard]] std::uint64_t identifiers() const;
@@ -71,8 +73,10 @@ struct Inspection {
 };
 
 // Fails only if the file cannot be read. Content that is not a table is "not inspected".
-Result<Inspection> inspect_file(const std::filesystem::path& file, const Language& language = {});
-Inspection inspect_bytes(std::string_view bytes, const Language& language = {});
+Result<Inspection> inspect_file(const std::filesystem::path& file, const Language& language = {},
+                                const Layout& layout = {});
+Inspection inspect_bytes(std::string_view bytes, const Language& language = {},
+                         const Layout& layout = {});
 
 // What `sanquan inspect --json` prints; docs/reference/inspection.md lists the members.
 boost::json::object to_json(const Inspection& inspection);
@@ -81,7 +85,11 @@ Result<Inspection> inspection_from_json(const boost::json::value& json);
 // The columns as a Frictionless Table Schema: names, types and descriptions.
 boost::json::object table_schema(const std::vector<Column>& columns);
 Result<std::vector<Column>> columns_of_schema(const boost::json::value& schema);
-Result<std::vector<Column>> load_table_schema(const std::filesystem::path& file);
+struct TableSchema {
+    std::vector<Column> columns;
+    std::string cell_rules;  // for Layout::schema
+};
+Result<TableSchema> load_table_schema(const std::filesystem::path& file);
 // Copies descriptions to the columns of the same label, and returns the labels that the file lacks.
 std::vector<std::string> describe_columns(Inspection& inspection,
                                           const std::vector<Column>& schema);

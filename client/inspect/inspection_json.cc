@@ -2,6 +2,7 @@
 #include <algorithm>
 #include <set>
 
+#include "client/inspect/declared_cells.h"
 #include "client/inspect/inspection.h"
 #include "client/inspect/scan/cell_type.h"
 #include "client/support/answer.h"
@@ -76,6 +77,7 @@ boost::json::object to_json(const Inspection& inspection) {
             sheets.push_back(boost::json::object{{"name", sheet.name}, {"rows", sheet.rows}});
         }
     }
+    json["layout"] = layout_json(inspection.layout);
     boost::json::array& columns = json["columns"].emplace_array();
     for (const Column& column : inspection.columns) {
         columns.push_back(counted_field(column));
@@ -98,6 +100,7 @@ Result<Inspection> inspection_from_json(const boost::json::value& json) {
             inspection.unread_parts.emplace_back(part.get_string());
         }
     }
+    inspection.layout = layout_from_json(member_object(*object, "layout"));
     inspection.bytes = member_number(*object, "bytes");
     inspection.rows = member_number(*object, "rows");
     inspection.repeated_rows = member_number(*object, "repeated_rows");
@@ -163,7 +166,7 @@ Result<std::vector<Column>> columns_of_schema(const boost::json::value& schema) 
     return columns;
 }
 
-Result<std::vector<Column>> load_table_schema(const std::filesystem::path& file) {
+Result<TableSchema> load_table_schema(const std::filesystem::path& file) {
     SANQUAN_TRY_ASSIGN(Bytes text, read_whole_file(file, kSchemaBytesMax));
     if (text.starts_with("\xef\xbb\xbf")) {
         text.erase(0, 3);  // Notepad's byte order mark
@@ -176,7 +179,7 @@ Result<std::vector<Column>> load_table_schema(const std::filesystem::path& file)
     if (!columns) {
         return fail(columns.error().code, file.string() + ": " + columns.error().context);
     }
-    return columns;
+    return TableSchema{*columns, cell_rules(json->get_object())};
 }
 
 std::vector<std::string> describe_columns(Inspection& inspection,

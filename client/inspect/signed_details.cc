@@ -34,6 +34,7 @@ SignedDetails unpack_details(std::string_view packed) {
     SignedDetails details;
     details.omitted_columns = member_number(members, "omitted_columns");
     details.result.version = member_number(members, "version");
+    details.result.layout = layout_from_json(member_object(members, "layout"));
     details.result.bytes = member_number(members, "bytes");
     details.result.repeated_rows = member_number(members, "repeated_rows");
     for (const auto& column : member_list(members, "columns")) {

@@ -8,8 +8,8 @@
 
 #include "client/api/answers.h"
 #include "client/inspect/differences.h"
+#include "client/inspect/hidden_names.h"
 #include "client/inspect/inspection_text.h"
-#include "client/inspect/table_names.h"
 #include "client/lib/ledger_client.h"
 #include "client/support/visible.h"
 #include "ledger/base/text.h"
@@ -161,6 +161,7 @@ std::optional<SignedInspection> stated_inspection(const api::SignedInspection& s
     const api::Inspection result = stated.result();
     one.result.version = result.version();
     one.result.skipped_files = result.skipped_files();
+    one.result.layout = inspect::layout_from_json(result.layout().json());
     one.result.bytes = result.bytes();
     one.result.rows = result.rows();
     one.result.repeated_rows = result.repeated_rows();
@@ -190,10 +191,12 @@ std::string promise_line(const Language& language, const std::optional<ColumnPro
 Result<FileInspections> read_inspections(const boost::json::object& holder) {
     FileInspections found;
     const auto answer = api::InspectionsAnswer(api::Part::unchecked(holder));
-    if (!answer.has_inspections()) {
+    if (!answer.has_inspections() && !answer.has_inspections_v2()) {
         return found;
     }
-    SANQUAN_TRY_ASSIGN(const auto stated, api::FileInspections::read(answer.inspections().json()));
+    const auto either = answer.has_inspections() ? answer.inspections() : answer.inspections_v2();
+    SANQUAN_TRY_ASSIGN(const auto stated, api::FileInspections::read(either.json()));
+    found.knows_layouts = stated.knows_layouts();
     found.is_supported = true;
     found.may_sign = stated.may_sign();
     SANQUAN_TRY_ASSIGN(found.file, from_hex(stated.file()));
@@ -227,10 +230,35 @@ Result<FileInspections> load_inspections(Ledger& ledger, const std::string& asse
                             file);
 }
 
+bool FileInspections::can_carry(const inspect::Inspection& result) const {
+    return knows_layouts || !inspect::needs_second_form(result);
+}
+
+SignedInspection with_names_of(const inspect::Inspection& file, SignedInspection stated) {
+    const auto hidden = inspect::with_hidden_names(file, stated.result.layout).columns;
+    for (inspect::Column& column : stated.result.columns) {
+        auto place = std::ranges::find(hidden, column.label(), &inspect::Column::label);
+        if (place == hidden.end() && stated.result.layout.hides_names()) {
+            place = std::ranges::find(hidden, column.name, &inspect::Column::name);
+        }
+        if (place == hidden.end()) {
+            continue;
+        }
+        const inspect::Column& named =
+            file.columns.at(static_cast<std::size_t>(place - hidden.begin()));
+        if (auto reason = stated.explanations.extract(column.label())) {
+            stated.explanations[named.label()] = reason.mapped();
+        }
+        column.name = named.name;
+        column.sheet = named.sheet;
+    }
+    return stated;
+}
+
 Result<wire::Operation> make_inspection(const std::string& asset, ByteView file,
                                         const inspect::Inspection& result,
-                                        const Explanations& explanations, bool is_personal) {
-    const inspect::Inspection listed = is_personal ? inspect::without_table_names(result) : result;
+                                        const Explanations& explanations) {
+    const inspect::Inspection listed = inspect::with_hidden_names(result, result.layout);
     boost::json::object details{{"version", result.version},
                                 {"skipped_files", result.skipped_files},
                                 {"bytes", result.bytes},
@@ -238,17 +266,23 @@ Result<wire::Operation> make_inspection(const std::string& asset, ByteView file,
     if (result.is_repeated_estimated) {
         details["repeated_rows_estimated"] = true;
     }
-    if (!explanations.empty()) {
+    details["layout"] = inspect::layout_json(result.layout);
+    if (inspect::needs_second_form(result)) {
+        details["form"] = 2;
+    }
+    // An explanation that is carried over may name a table or a column of an earlier file.
+    Explanations published = result.layout.hides_names() ? Explanations() : explanations;
+    for (std::size_t i = 0; i < result.columns.size(); ++i) {
+        if (const auto reason = explanations.find(result.columns[i].label());
+            reason != explanations.end()) {
+            published[listed.columns[i].label()] = reason->second;
+        }
+    }
+    std::erase_if(published, [](const auto& one) { return one.second.empty(); });
+    if (!published.empty()) {
         auto& reasons = details["explanations"].emplace_object();
-        for (const auto& [label, reason] : explanations) {
-            // An explanation that is carried over may name a table of an earlier file.
-            const bool is_public =
-                !is_personal ||
-                std::ranges::count(listed.columns, label, &inspect::Column::label) > 0 ||
-                label.find('/') == std::string::npos;
-            if (!reason.empty() && is_public) {
-                reasons[label] = reason;
-            }
+        for (const auto& [label, reason] : published) {
+            reasons[label] = reason;
         }
     }
     std::uint64_t unexplained = 0;
@@ -298,6 +332,10 @@ std::string inspections_text(const Language& language, const FileInspections& in
                                           visible(counted->signer))
                            : language.say("As the seller says: ", "据卖方声明：");
     text += inspect::inspection_text(language, counted->result);
+    if (counted->result.layout.hides_names()) {
+        text += language.say("Numbers stand for the names that are not published.\n",
+                             "未公开的名称以序号代替。\n");
+    }
     if (counted->omitted_columns != 0) {
         text += language.say("Further columns that are not listed: {0}\n", "另有 {0} 列未列出。\n",
                              inspect::count_text(counted->omitted_columns));

@@ -38,9 +38,10 @@ struct ColumnPromise {
 
 // What the ledger says about one file of an asset.
 struct FileInspections {
-    bool is_supported = false;  // false before rules version 5, where nothing can be signed
-    bool may_sign = false;      // the reader's organisation may sign an inspection
-    Bytes file;                 // the fingerprint
+    bool is_supported = false;   // false before rules version 5, where nothing can be signed
+    bool may_sign = false;       // the reader's organisation may sign an inspection
+    bool knows_layouts = false;  // false at a node of release 0.4.0
+    Bytes file;                  // the fingerprint
     std::optional<SignedInspection> seller;
     std::optional<SignedInspection> office;
     std::optional<ColumnPromise> promise;
@@ -48,6 +49,8 @@ struct FileInspections {
     std::optional<SignedInspection> before;  // of the file that was desensitised into this one
     boost::json::object json;                // as the node answered
 
+    // An older node would show buyers the second form as the first, and they would reject an honest file.
+    [[nodiscard]] bool can_carry(const inspect::Inspection& result) const;
     // An office's count outweighs the seller's. Null: not inspected.
     [[nodiscard]] const SignedInspection* counted() const {
         const auto& one = office ? office : seller;
@@ -65,12 +68,15 @@ Result<FileInspections> load_inspections(Ledger& ledger, const std::string& asse
 // From that answer, or from a listing's `about`: any object that may have the member `inspections`.
 Result<FileInspections> read_inspections(const boost::json::object& holder);
 
+// Gives hidden columns and their explanations the names that `file` has in the same places.
+SignedInspection with_names_of(const inspect::Inspection& file, SignedInspection stated);
+
 // The asset must exist, but need not have this file yet. kTooLong if the explanations alone do not fit.
 // An empty reason counts its column as explained, but is not written.
-// Of data that `is_personal`, it names no file or sheet; ask inspect::is_checkable_without_names first.
+// It leaves out the names that the layout hides, so call inspect::choose_hidden_names first.
 Result<wire::Operation> make_inspection(const std::string& asset, ByteView file,
                                         const inspect::Inspection& result,
-                                        const Explanations& explanations, bool is_personal);
+                                        const Explanations& explanations);
 // It takes the place of any earlier promise, and without columns it withdraws that; kTooLong.
 Result<wire::Operation> make_promise(const std::string& asset,
                                      const std::vector<inspect::Column>& columns,

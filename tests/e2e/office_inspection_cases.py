@@ -39,7 +39,7 @@ def proves_a_lie(trade):
     for garbled in ("no JSON", '{"columns":[7,["a","b",-1,{}]],"sheets":[1],"explanations":{"a":[]},"bytes":1e99}'):
         state(trade, asset, garbled)
         says(trade, SECRECY, ("approve",), "40 rows", stdin="s\n")
-    state(trade, asset, json.dumps({"version": 1, "bytes": len(HOTLINES), "columns": [["shop", "string"], ["phone", "integer"]]}))
+    state(trade, asset, json.dumps({"version": 2, "bytes": len(HOTLINES), "columns": [["shop", "string"], ["phone", "integer"]]}))
     says(trade, SECRECY, ("inspect", asset), "COUNTS ARE WRONG", "phone", code=3)
     says(trade, BUYER, ("--lang", "zh", "inspect", asset), "声明不实")
     expect("members get the office's count", signed(trade, asset)["office"]["result"]["identifiers"] == 40)

@@ -59,23 +59,43 @@ def sell_looks_inside(bin_dir: str) -> None:
         expect("the owner signs it later", trade.answer(SELLER, "sell", file, "--asset", sale["asset"])["inspection_signed"])
 
 
+def read_as_signed(trade: Trade) -> None:
+    """A doubtful first row is withheld until its seller corrects the layout, by which buyers and later editions then read."""
+    file = trade.home(SELLER) / "clinic.csv"
+    file.write_text("张测一,肺结核,未检\n钱测乙,高血压,20\n孙测丙,高血压,21\n")
+    sale = trade.sell(file, "--updates", "daily")
+    told = trade.answer(BUYER, "get", f"/v1/assets/{sale['asset']}/inspections")
+    expect(f"older buyers see no inspection: {told}", "inspections" not in told and told["inspections_v2"]["seller"]["result"]["rows"] == 2)
+    expect("a correction is signed", trade.answer(SELLER, "sell", file, "--header-rows", "none")["inspection_signed"])
+    file.write_text("张测一,肺结核,未检\n李测二,高血压,22\n")
+    later = trade.answer(SELLER, "publish", sale["asset"], file)
+    expect(f"the next edition has no headings either: {later}", later["inspection"]["rows"] == 2 and not later["warnings"])
+    trade.serve("--address", f"127.0.0.1:{free_ports(1)[0]}")
+    checked = trade.answer(BUYER, "buy", sale["listing"], "-o", "got/")["checked"]
+    expect(f"the buyer counts alike: {checked}", checked["inspection"] and not checked["differences"])
+
+
 def names_stay_private(bin_dir: str) -> None:
-    """No node learns the names of the files inside personal data, with or without identifiers in them."""
+    """No node learns a doubtful first row, or the names of the files and columns of personal data."""
     with Trade(bin_dir) as trade:
-        for name, text, is_signed in (("readings", "day,level\n2026-01-01,5.1\n", True),
-                                      ("calls", HEADINGS + "North,13887214509,4\n", False)):
-            folder = trade.home(SELLER) / name
-            folder.mkdir()
-            for person in ("张测一", "李测二"):
-                (folder / f"{person}.csv").write_text(text)
-            words = ("sell", name, "--zip", "--source", "personal", "--updates", "daily", "--promise-columns", *TERMS)
-            first, again = (trade.answer(SELLER, *words) for _ in range(2))
-            expect(f"totals are signed at most once: {first}", (first["inspection_signed"], again["signed"]) == (is_signed, []))
-        made = json.dumps(trade.answer(SELLER, "get", "/v1/statements"), ensure_ascii=False)
-        expect(f"the totals name nobody: {made}", "omitted_columns" in made and "张测一" not in made)
+        read_as_signed(trade)
+        folder = trade.home(SELLER) / "张测一等"
+        folder.mkdir()
+        for number, person in enumerate(("张测一", "李测二")):
+            (folder / f"{person}.csv").write_text(f"shop,电话,张测一\nNorth,13887214509,{number}\n")
+        personal = ("--source", "personal", *TERMS)
+        trade.run(SELLER, "sell", folder, *personal)
+        words = ("sell", folder, "--zip", "--updates", "daily", "--promise-columns", *personal)
+        first, again = (trade.answer(SELLER, *words) for _ in range(2))
+        expect(f"the counts are signed once: {first}", first["inspection_signed"] and not again["signed"])
+        trade.run("sector-authority", "approve", first["asset"], "--wait")
+        trade.run(SELLER, *words)
+        later = json.loads(trade.run(SELLER, "--json", "publish", first["asset"], folder / "张测一.csv", code=3).stdout)
+        expect(f"another file with the same columns lacks only the offices' approval: {later}",
+               (later["code"], later["edition"]["name"], later["warnings"]) == ("SERIES_NOT_APPROVED", "data.csv", []))
         node = trade.network.validators[0]
         node.stop()
-        expect("nor does the node's disk", not any("张测一".encode() in one.read_bytes() for one in node.data.rglob("*") if one.is_file()))
+        expect("the node's disk names nobody", not any("张测一".encode() in one.read_bytes() for one in node.data.rglob("*") if one.is_file()))
 
 
 CASES = [sell_looks_inside, names_stay_private]

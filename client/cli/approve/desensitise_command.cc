@@ -8,8 +8,9 @@
 #include "client/api/answers.h"
 #include "client/cli/approve/commands.h"
 #include "client/cli/operations/send_transaction.h"
+#include "client/cli/shell/dialect_options.h"
+#include "client/inspect/hidden_names.h"
 #include "client/inspect/inspection_text.h"
-#include "client/inspect/table_names.h"
 #include "client/seller/served_files.h"
 #include "client/support/aliases.h"
 #include "client/support/file_digest.h"
@@ -31,6 +32,7 @@ struct DesensitiseFlags {
     std::string grant;
     std::string salt;
     std::vector<std::string> not_personal;
+    inspect::TypedDialect dialect;
     SendOptions sending;
 };
 
@@ -113,8 +115,15 @@ Result<wire::ProcessingStep> load_desensitising_step(Context& context, client::L
 Status run_desensitise(Context& context, DesensitiseFlags flags) {
     SANQUAN_TRY_ASSIGN(auto ledger, open_ledger(context, flags.sending.as));
     SANQUAN_TRY_ASSIGN(const auto step, load_desensitising_step(context, ledger, flags));
-    SANQUAN_TRY_ASSIGN(const auto before, inspect::inspect_file(flags.before, context));
-    SANQUAN_TRY_ASSIGN(const auto after, inspect::inspect_file(flags.after, context));
+    const auto get = [&](const std::string& target) { return ledger.get(target); };
+    SANQUAN_TRY_ASSIGN(const auto stated, trade::load_inspections(get, flags.asset, step.input()));
+    const auto sellers = stated.seller.value_or(trade::SignedInspection()).result;
+    SANQUAN_TRY_ASSIGN(const auto dialect, inspect::parse_dialect(context, flags.dialect));
+    SANQUAN_TRY_ASSIGN(auto before, inspect::inspect_file(flags.before, context, sellers.layout));
+    SANQUAN_TRY_ASSIGN(auto after, inspect::inspect_file(flags.after, context, {dialect}));
+    inspect::choose_hidden_names(before, /*is_personal=*/true, sellers.columns);
+    inspect::choose_hidden_names(after, /*is_personal=*/true,
+                                 dialect.top ? after.columns : sellers.columns);
     if (!context.json) {
         std::cout << context.say("Before: {0}\nAfter:  {1}\n", "脱敏前：{0}\n脱敏后：{1}\n",
                                  trade::counts_text(context, before),
@@ -125,18 +134,14 @@ Status run_desensitise(Context& context, DesensitiseFlags flags) {
         std::cerr << inspect::unread_text(context, after) << '\n';
     }
     SANQUAN_TRY_ASSIGN(const auto explanations, explain_remaining(context, flags, after));
-    const auto get = [&](const std::string& target) { return ledger.get(target); };
-    SANQUAN_TRY_ASSIGN(const auto stated, trade::load_inspections(get, flags.asset, step.input()));
     std::vector<wire::Operation> operations;
     if (stated.may_sign && !stated.seller && before.is_inspected()) {
-        SANQUAN_TRY_ASSIGN(
-            operations.emplace_back(),
-            trade::make_inspection(flags.asset, step.input(), before, {}, /*is_personal=*/true));
-    }
-    if (stated.may_sign && after.is_inspected() && inspect::is_checkable_without_names(after)) {
         SANQUAN_TRY_ASSIGN(operations.emplace_back(),
-                           trade::make_inspection(flags.asset, step.output(), after, explanations,
-                                                  /*is_personal=*/true));
+                           trade::make_inspection(flags.asset, step.input(), before, {}));
+    }
+    if (stated.may_sign && after.is_inspected() && stated.can_carry(after)) {
+        SANQUAN_TRY_ASSIGN(operations.emplace_back(),
+                           trade::make_inspection(flags.asset, step.output(), after, explanations));
     }
     wire::ProcessAsset& processing = *operations.emplace_back().mutable_process_asset();
     processing.set_asset(flags.asset);
@@ -184,6 +189,7 @@ void add_desensitise_command(Subcommand& asset, Context& context) {
          "列名=理由：说明该列保留的标识为何不属于个人信息"},
     });
     add_send_flags(command, flags->sending);
+    add_dialect_options(*command, flags->dialect);
     on_call(command, context, [&context, flags] { return run_desensitise(context, *flags); });
 }
 

@@ -6,12 +6,13 @@
 #include "client/api/answers.h"
 #include "client/cli/buy/terminal_buyer.h"
 #include "client/inspect/differences.h"
+#include "client/inspect/hidden_names.h"
 #include "client/inspect/inspection_text.h"
-#include "client/inspect/table_names.h"
 #include "client/lib/ledger_client.h"
 #include "client/support/directory.h"
 #include "client/support/visible.h"
 #include "client/trade/buy/fetch.h"
+#include "client/trade/edition_layout.h"
 #include "client/trade/signed_inspection.h"
 
 namespace sanquan::cli {
@@ -118,13 +119,14 @@ class OfficeInspection final : trade::FetchListener {
         options.edition = flags_.edition;
         options.out = flags_.keep.empty() ? std::filesystem::path(folder) / "file" : flags_.keep;
         const trade::FetchReport fetched = trade::fetch(office_, options, *this);
-        const auto own = fetched.outcome ? inspect::inspect_file(options.out, context_)
-                                         : tl::unexpected(fetched.outcome.error());
+        Status judged =
+            fetched.outcome ? judge(fetched, options.out) : tl::unexpected(fetched.outcome.error());
         std::filesystem::remove_all(folder, ignored);
-        return own ? judge(fetched, *own) : tl::unexpected(own.error());
+        return judged;
     }
 
     [[nodiscard]] std::string verdict_text(const trade::FileInspections& stated,
+                                           const inspect::Inspection& own,
                                            const std::vector<std::string>& differences) const {
         if (!stated.seller) {
             return context_.say("The seller has signed no inspection of this file.\n",
@@ -134,7 +136,7 @@ class OfficeInspection final : trade::FetchListener {
         if (!differences.empty()) {
             text += context_.say("THE SELLER'S COUNTS ARE WRONG:\n",
                                  "【声明不实】卖方的统计与文件不符：\n");
-        } else if (inspect::is_comparable(stated.seller->result)) {
+        } else if (inspect::is_read_alike(stated.seller->result, own)) {
             text += context_.say("The seller's counts are right.\n", "卖方的统计属实。\n");
         } else {
             text += context_.say(
@@ -148,10 +150,24 @@ class OfficeInspection final : trade::FetchListener {
         return text;
     }
 
-    Status judge(const trade::FetchReport& fetched, const inspect::Inspection& own) {
+    Status judge(const trade::FetchReport& fetched, const std::filesystem::path& file) {
         SANQUAN_TRY_ASSIGN(const auto stated,
                            trade::load_inspections(office_.ledger, code_, fetched.content));
-        const auto differences = stated.seller && inspect::is_comparable(stated.seller->result)
+        // A server that publishes editions cannot sign, so the seller's last layout and explanations stand.
+        const auto sellers =
+            (stated.seller ? stated.seller : stated.latest).value_or(trade::SignedInspection());
+        const auto read = [&](const inspect::Layout& layout) {
+            return inspect::inspect_file(file, context_, layout);
+        };
+        SANQUAN_TRY_ASSIGN(auto own, stated.seller
+                                         ? read(sellers.result.layout)
+                                         : trade::inspect_edition(context_, read, stated, {}));
+        if (std::error_code ignored; flags_.keep.empty()) {
+            std::filesystem::remove(
+                file, ignored);  // before the wait for the ledger, which may be interrupted
+        }
+        inspect::choose_hidden_names(own, is_personal_, sellers.result.columns);
+        const auto differences = stated.seller && inspect::is_read_alike(stated.seller->result, own)
                                      ? inspect::differences(context_, stated.seller->result, own,
                                                             stated.seller->omitted_columns)
                                      : std::vector<std::string>();
@@ -164,20 +180,17 @@ class OfficeInspection final : trade::FetchListener {
         std::string text = fetched.edition == 0
                                ? ""
                                : context_.say("Edition {0}: ", "第 {0} 版：", fetched.edition);
-        text += inspect::inspection_text(context_, own) + verdict_text(stated, differences);
+        text += inspect::inspection_text(context_, own) + verdict_text(stated, own, differences);
         // Buyers would reject the file on this count, which is right only if the seller's is wrong.
-        if (is_personal_ && differences.empty() && !inspect::is_checkable_without_names(own)) {
+        if (differences.empty() && stated.may_sign && !stated.can_carry(own)) {
             text += context_.say(
-                "Your count is not signed, because it would name the files or sheets inside "
-                "personal data.\n",
-                "本方的统计结果未予签署，以免公开个人数据内含文件或工作表的名称。\n");
+                "Your count is not signed, because this node is too old to show it rightly.\n",
+                "节点版本过旧，无法正确显示本方的统计结果，因此未予签署。\n");
         } else if (stated.may_sign && !flags_.is_unsigned &&
                    (own.is_inspected() || own.identifiers() != 0 || !differences.empty())) {
-            // A server that publishes editions cannot sign, so the seller's last explanations stand.
-            const auto& explaining = stated.seller ? stated.seller : stated.latest;
-            SANQUAN_TRY_ASSIGN(auto operation, signed_count(fetched.content, own,
-                                                            explaining ? explaining->explanations
-                                                                       : trade::Explanations()));
+            SANQUAN_TRY_ASSIGN(auto operation,
+                               signed_count(fetched.content, own,
+                                            trade::with_names_of(own, sellers).explanations));
             operation.mutable_make_statement()->set_negative(!differences.empty());
             SANQUAN_TRY_ASSIGN(const std::string id, sign(operation));
             shown["statement"] = id;
@@ -200,7 +213,7 @@ class OfficeInspection final : trade::FetchListener {
                 explained[column.label()] = "";
             }
         }
-        return trade::make_inspection(code_, file, own, explained, is_personal_);
+        return trade::make_inspection(code_, file, own, explained);
     }
 
     Context& context_;

@@ -24,7 +24,9 @@ std::string term_text(const Context& context, const trade::Offer& offer, const c
 std::string offer_text(const Context& context, const trade::Offer& offer) {
     // A sealed order gets the registered file, which may not be the edition that the listing describes.
     const bool is_described =
-        !offer.calls && offer.about.inspections().file() == to_hex(offer.content);
+        !offer.calls &&
+        (offer.about.has_inspections() ? offer.about.inspections() : offer.about.inspections_v2())
+                .file() == to_hex(offer.content);
     std::string text = is_described ? product_content_text(context, offer.about.json()) : "";
     const auto add = [&](std::string_view field, const std::string& value) {
         if (!value.empty()) {

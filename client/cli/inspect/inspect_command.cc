@@ -7,6 +7,7 @@
 
 #include "client/cli/approve/inspect_asset.h"
 #include "client/cli/inspect/compare_files.h"
+#include "client/cli/shell/dialect_options.h"
 #include "client/inspect/inspection_text.h"
 #include "client/support/visible.h"
 #include "client/support/write_file.h"
@@ -21,6 +22,7 @@ struct InspectFlags {
     std::string schema;
     std::string new_schema;
     InspectAssetFlags asset;
+    inspect::TypedDialect dialect;
 };
 
 // One line for each column, with a description to fill in.
@@ -28,6 +30,10 @@ std::string editable_schema(const inspect::Inspection& inspection) {
     boost::json::object schema = inspect::table_schema(inspection.columns);
     std::string fields;
     for (boost::json::value& field : schema["fields"].as_array()) {
+        // One day of whole numbers must not hold back the first decimal.
+        if (field.at("type") == "integer") {
+            field.as_object()["type"] = "number";
+        }
         field.as_object().emplace("description", "");
         fields.append(fields.empty() ? "    " : ",\n    ").append(boost::json::serialize(field));
     }
@@ -57,17 +63,24 @@ std::vector<std::string> apply_table_schema(const Context& context, inspect::Ins
 }
 
 Status inspect_local_file(Context& context, const InspectFlags& flags) {
-    std::vector<inspect::Column> schema;
+    inspect::TableSchema declared;
     if (!flags.schema.empty()) {
-        SANQUAN_TRY_ASSIGN(schema, inspect::load_table_schema(flags.schema));
+        SANQUAN_TRY_ASSIGN(declared, inspect::load_table_schema(flags.schema));
     }
-    SANQUAN_TRY_ASSIGN(inspect::Inspection inspection,
-                       inspect::inspect_file(flags.subject, context));
+    const auto& schema = declared.columns;
+    SANQUAN_TRY_ASSIGN(const auto dialect, inspect::parse_dialect(context, flags.dialect));
+    SANQUAN_TRY_ASSIGN(
+        inspect::Inspection inspection,
+        inspect::inspect_file(flags.subject, context, {dialect, declared.cell_rules}));
     const auto faults = schema.empty() ? std::vector<std::string>()
                                        : apply_table_schema(context, inspection, schema);
     boost::json::object json = inspect::to_json(inspection);
     std::string text = context.say("{0}: {1}", "{0}：{1}", visible(flags.subject),
                                    inspect::inspection_text(context, inspection));
+    if (inspection.layout.is_doubtful && !dialect.top && schema.empty()) {
+        text += context.say("The headings may be a row of data. If so, add --header-rows none.\n",
+                            "表头可能是一行数据；如确是数据，请加 --header-rows none。\n");
+    }
     if (!schema.empty()) {
         json["schema_faults"] = boost::json::array(faults.begin(), faults.end());
         text += faults.empty()
@@ -132,6 +145,7 @@ void add_inspect_command(Subcommand& app, Context& context) {
          "Write the columns to this new file, as a Table Schema",
          "将各列以表结构（Table Schema）写入此新文件", not_with("--against")},
     });
+    add_dialect_options(*command, flags->dialect);
     add_inspect_asset_flags(*command, flags->asset);
     command->add_note(
         "A file is read on this machine, and nothing is sent. Data without identifiers need not be "

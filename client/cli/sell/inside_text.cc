@@ -4,7 +4,6 @@
 #include <cstddef>
 
 #include "client/inspect/inspection_text.h"
-#include "client/inspect/table_names.h"
 #include "client/support/visible.h"
 #include "client/trade/sell/sale_inspection.h"
 
@@ -25,23 +24,28 @@ std::string column_list(const inspect::Inspection& file) {
 }
 
 std::string privacy_note(const Context& context, const trade::Sale& sale) {
+    const inspect::Layout& layout = sale.inside.file.layout;
+    const std::string confirm = inspect::dialect_options(
+        {.top = layout.dialect.top.value_or(inspect::TopRows{.headings = 1})});
     if (!sale.has_file() || !trade::is_declared_personal(sale)) {
-        return {};
+        return layout.hides_columns ? context.say(
+                                          "The first row may be data, so it is not published. Add "
+                                          "{0} if it holds headings, or --header-rows none.",
+                                          "首行可能是数据，因此不予公开。如为表头，请加 "
+                                          "{0}；否则请加 --header-rows none。",
+                                          confirm)
+                                    : "";
     }
-    if (!trade::withholds_table_names(sale)) {
-        return context.say(
-            "The file's name and its headings become public, so they must name no person.",
-            "文件名和列名将会公开，其中不得含有个人姓名。");
-    }
-    return inspect::is_checkable_without_names(sale.inside.file)
+    return layout.hides_columns
                ? context.say(
-                     "The names of the files and sheets inside stay with you, so only totals are "
-                     "signed, and no columns are promised.",
-                     "内含文件和工作表的名称不记入账本，因此只签署总数，不作表结构承诺。")
+                     "The names of files, sheets and columns stay with you. To publish or promise "
+                     "the columns, confirm them with {0}.",
+                     "文件名、工作表名和列名均不记入账本。如需公开或承诺各列，请加 {0} 予以确认。",
+                     confirm)
                : context.say(
-                     "The names of the files and sheets inside stay with you, so no inspection is "
-                     "signed, and no columns are promised.",
-                     "内含文件和工作表的名称不记入账本，因此不签署检查结果，也不作表结构承诺。");
+                     "The names of files and sheets stay with you. The columns' names become "
+                     "public.",
+                     "文件名和工作表名不记入账本，列名将会公开。");
 }
 
 std::string promise_preview(const Context& context, const trade::SellingParty& party,
@@ -91,6 +95,8 @@ void add_inside_lines(const Context& context, const trade::SellingParty& party,
         lines.emplace_back(context.say("inspection", "检查结果"),
                            inspect::summary_text(context, inside.file));
         lines.emplace_back(context.say("columns", "列名"), column_list(inside.file));
+        lines.emplace_back(context.say("read as", "读取方式"),
+                           inspect::dialect_options(inside.file.layout.dialect));
         for (const inspect::Column& column : inside.file.columns) {
             if (column.identifiers == 0) {
                 continue;
@@ -117,9 +123,6 @@ void add_inside_json(const trade::Sale& sale, boost::json::object& shown) {
     if (sale.has_file()) {
         add_result_json(inside.file, inside.explanations, shown);
         shown["inspection_signed"] = inside.is_signed;
-    }
-    if (trade::withholds_table_names(sale)) {
-        shown["table_names_withheld"] = true;
     }
     if (inside.has_changed_promise) {
         shown["promise_changed"] = true;

@@ -11,6 +11,7 @@
 #include "client/cli/queries/standing.h"
 #include "client/cli/sell/inside_text.h"
 #include "client/cli/shell/confirm.h"
+#include "client/cli/shell/dialect_options.h"
 #include "client/cli/shell/receipt_text.h"
 #include "client/seller/service_keys.h"
 #include "client/support/aliases.h"
@@ -32,6 +33,7 @@ struct PublishFlags {
     std::string as;
     std::vector<std::string> also;
     std::vector<std::string> not_personal;
+    inspect::TypedDialect dialect;
     bool yes = false;
     bool no_data = false;
     bool is_provided = false;  // from the ledger: the data has users instead of buyers
@@ -355,6 +357,7 @@ Status publish_file(Context& context, PublishFlags flags) {
                                                       "/provision"))
             .value_or(api::ProvisionAnswer())
             .has_provision();
+    request.dialect = flags.dialect;
     for (const std::string& line : flags.not_personal) {
         request.not_personal += line + '\n';
     }
@@ -406,6 +409,7 @@ void add_publish_command(Subcommand& app, Context& context) {
                         "sanquan publish ASSET rain/2026-12-28.csv --as lake-weather\n"
                         "  sanquan publish ASSET fixed.csv --replaces 12 --note 'Gauge 4 "
                         "corrected' --as lake-weather");
+    add_dialect_options(*command, flags->dialect);
     command->add_note(
         "`sanquan serve` gets its own copy, so you may overwrite the file afterwards. A file that "
         "is an\n"

@@ -91,6 +91,26 @@ std::string judged_cell(const HeldRow& row, std::size_t column) {
     return is_gap ? "" : cell;
 }
 
+std::vector<std::string> values_below(const HeldRow& row, std::span<const HeldRow> below,
+                                      std::size_t column) {
+    std::vector<std::string> values;
+    for (const HeldRow& other : below.first(std::min(below.size(), kComparedRowsMax))) {
+        if (std::string value = judged_cell(other, column); !value.empty() && other != row) {
+            values.push_back(std::move(value));
+        }
+    }
+    return values;
+}
+
+// Such a word stands out among numbers just as a heading does.
+bool may_excuse_value(std::string_view cell) {
+    static const auto kBeginnings = imports::listed_words(
+        "未 无 不 待 缺 拒 暂 unknown untested none missing pending refused absent");
+    const std::string words = imports::heading_words(cell);
+    return std::ranges::any_of(kBeginnings,
+                               [&](std::string_view one) { return words.starts_with(one); });
+}
+
 // A hint is what a rare value shows too, such as a small town above a column of cities.
 enum class HeadingVote : std::uint8_t { kAgainst, kNone, kHint, kInFavour };
 
@@ -244,12 +264,7 @@ bool are_headings(const HeldRow& row, std::span<const HeldRow> below) {
         if (cell.empty()) {
             continue;
         }
-        std::vector<std::string> values;
-        for (const HeldRow& other : below.first(std::min(below.size(), kComparedRowsMax))) {
-            if (std::string value = judged_cell(other, column); !value.empty() && other != row) {
-                values.push_back(std::move(value));
-            }
-        }
+        const auto values = values_below(row, below, column);
         const bool is_period = look_of(cell) == CellLook::kYear && !values.empty() &&
                                look_of(values.front()) != CellLook::kYear;
         if (is_in_sequence(row, column)) {
@@ -266,6 +281,21 @@ bool are_headings(const HeldRow& row, std::span<const HeldRow> below) {
     }
     return against == 0 && 2 * hints > std::min(filled_cells(row), kComparedColumnsMax) &&
            std::ranges::count(below, row) == 0;
+}
+
+bool are_sure_headings(const HeldRow& row, std::span<const HeldRow> below) {
+    std::set<std::string> outstanding;
+    for (std::size_t column = 0; column < std::min(row.size(), kComparedColumnsMax); ++column) {
+        const std::string cell = judged_cell(row, column);
+        if (!cell.empty() &&
+            (is_in_sequence(row, column) ||
+             heading_vote(cell, values_below(row, below, column)) == HeadingVote::kInFavour)) {
+            outstanding.insert(cell);
+        }
+    }
+    return std::ranges::any_of(outstanding, is_usual_heading) ||
+           (std::ranges::none_of(outstanding, may_excuse_value) && are_headings(row, below) &&
+            (outstanding.size() > 1 || std::ranges::all_of(row, is_program_name)));
 }
 
 bool has_usual_heading(const HeldRow& row) {

@@ -23,6 +23,9 @@ TableTop find_table_top(std::span<const HeldRow> rows);
 
 bool are_headings(const HeldRow& row, std::span<const HeldRow> below);
 
+// Whether they may be published unasked. One word above a column of numbers is too little evidence.
+bool are_sure_headings(const HeldRow& row, std::span<const HeldRow> below);
+
 // Whether a cell is a word that often heads a column, such as 姓名 or price.
 bool has_usual_heading(const HeldRow& row);
 

@@ -7,6 +7,7 @@
 #include <string>
 #include <string_view>
 
+#include "client/inspect/rows/dialect.h"
 #include "client/support/language.h"
 #include "ledger/base/result.h"
 
@@ -26,6 +27,13 @@ class RestSearch;
 class RowSink {
   public:
     virtual ~RowSink() = default;
+
+    // The readers guess what the sink does not state, and tell it what they used for each table.
+    [[nodiscard]] virtual Dialect stated_dialect() const { return {}; }
+    virtual void note_dialect(const Dialect& /*used*/) {}
+    virtual void note_doubtful_headings() {}
+    // Version 1 of the inspector finds other rows or names in this file.
+    virtual void note_new_reading() {}
 
     // The name is that of a sheet, of a file in an archive, or both as "FILE/SHEET". Otherwise it is empty.
     virtual void begin_table(const std::string& name) = 0;

@@ -27,6 +27,7 @@ class TableFeed {
     void add_margin(Cells cells) { sink_.add_margin(cells); }
     void end();
 
+    [[nodiscard]] RowSink& sink() const { return sink_; }
     [[nodiscard]] std::size_t width() const { return names_.size(); }
     [[nodiscard]] std::size_t tables() const { return tables_; }
 

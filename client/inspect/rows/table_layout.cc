@@ -1,6 +1,7 @@
 #include "client/inspect/rows/table_layout.h"
 
 #include <algorithm>
+#include <array>
 
 namespace sanquan::inspect {
 namespace {
@@ -52,6 +53,25 @@ std::size_t remove_indent(std::vector<HeldRow>& rows) {
     return indent;
 }
 
+// A single column of words gives no evidence but its heading.
+bool heads_lists(std::span<const HeldRow> rows) {
+    constexpr std::array kWords = {"tags", "keywords", "labels", "categories", "标签", "关键词"};
+    return std::ranges::all_of(rows, [](const HeldRow& row) { return row.size() == 1; }) &&
+           std::ranges::count(kWords, rows.front().front()) > 0;
+}
+
+TableTop stated_top(std::span<const HeldRow> rows, TopRows stated) {
+    TableTop top{stated.titles, stated.headings, {}};
+    for (std::size_t i = stated.titles; i < std::min(rows.size(), stated.titles + stated.headings);
+         ++i) {
+        top.headings.resize(std::max(top.headings.size(), rows[i].size()));
+        for (std::size_t column = 0; column < rows[i].size(); ++column) {
+            top.headings[column] = inner_name(top.headings[column], rows[i][column]);
+        }
+    }
+    return top;
+}
+
 }  // namespace
 
 Status TableLayout::add(std::span<std::string_view> line) {
@@ -75,10 +95,27 @@ Status TableLayout::settle_top() {
     is_settled_ = true;
     indent_ = remove_indent(held_);
     const std::vector<HeldRow> rows = std::exchange(held_, {});
-    const TableTop top = find_table_top(rows);
+    TableTop top = find_table_top(rows);
     const bool has_header = top.header_rows > 0 && (rows.size() > 1 || top.headings.size() > 1);
-    if (may_be_prose_ && !has_header && is_prose(rows)) {
+    RowSink& sink = feed_.sink();
+    auto stated = sink.stated_dialect().top;
+    if (!stated && !has_header && heads_lists(rows)) {
+        stated = TopRows{.headings = 1};
+    }
+    const bool seems_prose = may_be_prose_ && !has_header && is_prose(rows);
+    // An archive may hold a document beside the tables that the dialect is about.
+    if (seems_prose && (!stated || !name_.empty())) {
         return feed_.no_table();
+    }
+    if (stated && (seems_prose || *stated != TopRows{top.title_rows, top.header_rows})) {
+        top = stated_top(rows, *stated);
+        sink.note_new_reading();
+    }
+    sink.note_dialect({.top = TopRows{top.title_rows, top.header_rows}});
+    const auto below =
+        std::span(rows).subspan(std::min(rows.size(), top.title_rows + top.header_rows));
+    if (top.header_rows > 0 && !are_sure_headings(top.headings, below)) {
+        sink.note_doubtful_headings();
     }
     SANQUAN_TRY(feed_.begin(name_));
     for (const std::string& heading : top.headings) {

@@ -160,6 +160,10 @@ class FileTables {
         if (is_other_format(ink)) {
             return feed_.no_table();
         }
+        if (is_sql_dump(ink)) {
+            sink_.note_new_reading();
+            return feed_.no_table();
+        }
         // Some databases write their headings as [name].
         if ((ink.starts_with('{') && from_ink(ink.substr(1)).find_first_of("\"}") == 0) ||
             (ink.starts_with('[') &&
@@ -177,12 +181,20 @@ class FileTables {
     Status read_lines(ByteWindow& window, TableLayout& layout) {
         using imports::CsvStep;
         std::string_view text = window.peek(kWindowPieceBytes);
-        imports::CsvRows rows(imports::separator_of(text), kLineCellsMax);
+        const Dialect stated = sink_.stated_dialect();
+        const char likeliest = imports::separator_of(text);
+        const char delimiter = stated.delimiter.value_or(guess_delimiter(text, likeliest));
+        const bool has_quoting = stated.has_quoting.value_or(guess_quoting(text, delimiter));
+        sink_.note_dialect({.delimiter = delimiter, .has_quoting = has_quoting});
+        if (delimiter != likeliest || !has_quoting) {
+            sink_.note_new_reading();
+        }
+        imports::CsvRows rows(delimiter, kLineCellsMax);
         window.drop(text.starts_with("sep=") && text.size() > 4 ? 5 : 0);
         Status status;
         for (text = window.peek(1); !text.empty(); text = window.peek(1)) {
             const std::size_t before = text.size();
-            CsvStep step = rows.take(text, !window.has_more());
+            CsvStep step = rows.take(text, !window.has_more(), has_quoting);
             if (step == CsvStep::kNeedsMore && before <= kRowBytesMax) {
                 window.peek(std::min(2 * before, kRowBytesMax) + 1);
                 continue;

@@ -22,7 +22,9 @@ DescriptionCheck compare_with_signed(const Session& session, const SignedInspect
     check.statement = stated.statement;
     check.differences =
         inspect::differences(session, stated.result, counted, stated.omitted_columns);
-    if (!check.differences.empty()) {
+    // Two versions may read an honest file differently, but they agree on its size.
+    if (!check.differences.empty() &&
+        (inspect::is_read_alike(stated.result, counted) || stated.result.bytes != counted.bytes)) {
         check.complaint = "the data differs from its signed inspection " + stated.statement;
     }
     return check;
@@ -78,7 +80,7 @@ Result<DescriptionCheck> check_against_inspection(const Session& session,
     if (stated == nullptr) {
         return DescriptionCheck();
     }
-    SANQUAN_TRY_ASSIGN(const auto counted, inspect::inspect_file(file));
+    SANQUAN_TRY_ASSIGN(const auto counted, inspect::inspect_file(file, {}, stated->result.layout));
     return compare_with_signed(session, *stated, counted);
 }
 
@@ -91,7 +93,9 @@ Result<DescriptionCheck> check_delivered_file(Buyer& buyer, const Offer& offer, 
     if (!sample) {
         return check_against_inspection(session, stated, file);
     }
-    SANQUAN_TRY_ASSIGN(const auto counted, inspect::inspect_file(file));
+    SANQUAN_TRY_ASSIGN(
+        const auto counted,
+        inspect::inspect_file(file, {}, told ? told->result.layout : inspect::Layout()));
     DescriptionCheck check =
         stated != nullptr ? compare_with_signed(session, *stated, counted) : DescriptionCheck();
     const inspect::SampleFit fit = inspect::fit_of_sample(*sample, counted);

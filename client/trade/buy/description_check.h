@@ -15,7 +15,7 @@ struct DescriptionCheck {
     std::string statement;  // the signed inspection that the file was compared with, if any
     bool has_compared_sample = false;
     std::vector<std::string> differences;  // in sentences
-    // For the ledger, so it names nothing that is in the file. Empty without differences.
+    // For the ledger, so it names nothing that is in the file. Empty unless a difference is proven.
     std::string complaint;
 };
 

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cstddef>
 #include <map>
+#include <set>
 #include <utility>
 
 #include "client/inspect/inspection_text.h"
@@ -30,26 +31,59 @@ std::map<std::string, inspect::Column> by_undated_label(
     return found;
 }
 
+// A column is known by its name, whatever file holds it. Its table only tells namesakes apart.
+class Counterparts {
+  public:
+    explicit Counterparts(const std::vector<inspect::Column>& columns)
+        : by_label_(by_undated_label(columns)) {
+        for (const inspect::Column& column : columns) {
+            tables_.insert(table_of(column));
+            inspect::Column& widest = by_name_.emplace(column.name, column).first->second;
+            if (!inspect::fits_type(column.type, widest.type) ||
+                column.identifiers > widest.identifiers) {
+                widest = column;
+            }
+        }
+    }
+
+    [[nodiscard]] const inspect::Column* of(const inspect::Column& column) const {
+        const bool has_table = tables_.contains(table_of(column));
+        const auto& all = has_table ? by_label_ : by_name_;
+        const auto found = all.find(has_table ? undated_label(column) : column.name);
+        return found == all.end() ? nullptr : &found->second;
+    }
+
+  private:
+    static std::string table_of(inspect::Column column) {
+        column.name.clear();
+        return undated_label(column);
+    }
+
+    std::map<std::string, inspect::Column> by_label_;
+    std::map<std::string, inspect::Column> by_name_;
+    std::set<std::string> tables_;
+};
+
 // `is_whole` is false if `expected` lacks some columns of a very wide file.
 std::vector<std::string> column_changes(const Language& language,
                                         const std::vector<inspect::Column>& expected, bool is_whole,
                                         const inspect::Inspection& file) {
-    const auto before = by_undated_label(expected);
-    const auto now = by_undated_label(file.columns);
+    const Counterparts before(expected);
+    const Counterparts now(file.columns);
     std::vector<std::string> changes;
     for (const inspect::Column& column : expected) {
-        const auto found = now.find(undated_label(column));
-        if (found == now.end()) {
+        if (now.of(column) == nullptr) {
             changes.push_back(language.say("The column {0} is missing.", "缺少列 {0}。",
                                            visible(column.label())));
-        } else if (!inspect::fits_type(found->second.type, column.type)) {
-            changes.push_back(language.say(
-                "The column {0} has the type {1} instead of {2}.", "列 {0} 的类型由 {2} 变为 {1}。",
-                visible(column.label()), found->second.type, visible(column.type)));
         }
     }
-    for (const inspect::Column& column : expected_columns(file)) {
-        if (is_whole && !before.contains(undated_label(column))) {
+    for (const inspect::Column& column : file.columns) {
+        const inspect::Column* old = before.of(column);
+        if (old != nullptr && !inspect::fits_type(column.type, old->type)) {
+            changes.push_back(language.say(
+                "The column {0} has the type {1} instead of {2}.", "列 {0} 的类型由 {2} 变为 {1}。",
+                visible(column.label()), column.type, visible(old->type)));
+        } else if (old == nullptr && is_whole && column.name != inspect::kNotesColumn) {
             changes.push_back(
                 language.say("The column {0} is new.", "新增列 {0}。", visible(column.label())));
         }
@@ -130,11 +164,10 @@ bool has_other_order(const inspect::Inspection& before, const inspect::Inspectio
 std::vector<inspect::Column> newly_identifying(std::vector<inspect::Column> found,
                                                const EditionExpectation& expected) {
     for (const auto& other : {expected.earlier, expected.corrected}) {
-        const auto before = by_undated_label(other.value_or(SignedInspection()).result.columns);
+        const Counterparts before(other.value_or(SignedInspection()).result.columns);
         std::erase_if(found, [&](const inspect::Column& column) {
-            const auto old = before.find(undated_label(column));
-            return old != before.end() && old->second.identifiers > 0 &&
-                   !has_graver_identifiers(old->second, column);
+            const inspect::Column* old = before.of(column);
+            return old != nullptr && old->identifiers > 0 && !has_graver_identifiers(*old, column);
         });
     }
     return found;

@@ -10,13 +10,14 @@
 #include <utility>
 #include <vector>
 
-#include "client/inspect/table_names.h"
+#include "client/inspect/hidden_names.h"
 #include "client/lib/ledger_client.h"
 #include "client/seller/kept_editions.h"
 #include "client/seller/samples.h"
 #include "client/support/answer.h"
 #include "client/support/shell_word.h"
 #include "client/trade/dated_name.h"
+#include "client/trade/edition_layout.h"
 #include "client/trade/publish/edition_file.h"
 #include "client/trade/publish/uploading.h"
 #include "client/trade/sell/file_inspection.h"
@@ -50,6 +51,7 @@ Status check_publish_request(const Session& session, const PublishRequest& reque
                                 "--date '{0}'：请写作 2027-01-31、2027-01 或 2027-01-31T08:00:00Z",
                                 request.date));
     }
+    SANQUAN_TRY(inspect::parse_dialect(session, request.dialect));
     return check_explanations(session, request.not_personal);
 }
 
@@ -244,14 +246,16 @@ class PublishRun {
     }
 
     // Where the ledger has no inspection, the service's copy of the last edition with rows stands in.
-    [[nodiscard]] std::optional<SignedInspection> load_kept_inspection() const {
+    [[nodiscard]] std::optional<SignedInspection> load_kept_inspection(
+        const inspect::Layout& layout = {}) const {
         for (std::size_t at = 0; at < std::min(recent_.size(), kComparedEditionsMax); ++at) {
             const std::string content = recent_[at].content();
             const auto kept = seller::find_kept_edition(seller_.folder, request_.asset, content);
             if (!kept) {
                 continue;
             }
-            const auto result = load_file_inspection(session_, seller_.folder, *kept, content);
+            const auto result =
+                load_file_inspection(session_, seller_.folder, *kept, content, layout);
             if (result && result->rows > 0) {
                 SignedInspection earlier;
                 earlier.result = *result;
@@ -266,6 +270,11 @@ class PublishRun {
         EditionExpectation expected;
         expected.promised = known.promise.value_or(ColumnPromise()).columns;
         expected.earlier = known.latest ? known.latest : load_kept_inspection();
+        if (known.latest && known.latest->result.layout.hides_names()) {
+            const auto kept = load_kept_inspection(known.latest->result.layout);
+            const bool is_kept = kept && kept->result.bytes == known.latest->result.bytes;
+            expected.earlier = with_names_of(is_kept ? kept->result : found, *known.latest);
+        }
         expected.not_personal = request_.not_personal;
         expected.has_new_columns = request_.has_new_columns;
         if (const auto old = std::ranges::find(recent_, request_.replaces, &api::Edition::number);
@@ -273,7 +282,9 @@ class PublishRun {
             SANQUAN_TRY_ASSIGN(const Bytes content, from_hex((*old).content()));
             SANQUAN_TRY_ASSIGN(const auto of_old,
                                load_inspections(ledger_, request_.asset, content));
-            expected.corrected = of_old.seller;
+            if (of_old.seller) {
+                expected.corrected = with_names_of(found, *of_old.seller);
+            }
         }
         if (found.identifiers() == 0) {
             return expected;
@@ -305,9 +316,21 @@ class PublishRun {
     Status look_inside() {
         SANQUAN_TRY_ASSIGN(const Bytes content, from_hex(file_.fingerprint()));
         SANQUAN_TRY_ASSIGN(const auto known, load_inspections(ledger_, request_.asset, content));
-        SANQUAN_TRY_ASSIGN(
-            const auto found,
-            load_file_inspection(session_, seller_.folder, file_.served(), file_.fingerprint()));
+        const auto read = [&](const inspect::Layout& layout) {
+            return load_file_inspection(session_, seller_.folder, file_.served(),
+                                        file_.fingerprint(), layout);
+        };
+        SANQUAN_TRY_ASSIGN(auto found, inspect_edition(session_, read, known, request_.dialect));
+        SANQUAN_TRY_ASSIGN(bool is_personal, is_personal_data());
+        is_personal = is_personal || (is_server_ && !file_.served().salt.empty());
+        const bool is_confirmed = !request_.dialect.header_rows.empty() ||
+                                  (!is_personal && known.promise && request_.has_new_columns);
+        inspect::choose_hidden_names(found, is_personal,
+                                     is_confirmed ? found.columns : published_columns(known));
+        if (is_personal) {
+            note_.set_name(impersonal_file_name(file_.name()));
+            result_.edition = planned_edition();
+        }
         warn_of_unread_parts(session_, file_.served().path, found);
         SANQUAN_TRY_ASSIGN(const auto expected, load_expectation(known, found));
         EditionCheck& check = result_.check.emplace(check_edition(session_, found, expected));
@@ -321,17 +344,21 @@ class PublishRun {
                                                   "该文件与第 {0} 版完全相同。",
                                                   recent_.front().number()));
         }
-        SANQUAN_TRY_ASSIGN(bool is_personal, is_personal_data());
-        is_personal = is_personal || (is_server_ && !file_.served().salt.empty());
-        if (known.may_sign && found.is_inspected() &&
-            (!is_personal || inspect::is_checkable_without_names(found)) &&
-            (!known.seller || known.seller->explanations != check.explanations)) {
-            SANQUAN_TRY_ASSIGN(inspection_, make_inspection(request_.asset, content, check.result,
-                                                            check.explanations, is_personal));
+        const bool withholds_names = is_personal || found.layout.hides_names() ||
+                                     (known.latest && known.latest->result.layout.hides_names());
+        if (withholds_names) {
+            std::erase_if(check.explanations, [&](const auto& one) {
+                return std::ranges::count(found.columns, one.first, &inspect::Column::label) == 0;
+            });
         }
-        const bool withholds_names =
-            is_personal && (inspect::names_tables(found) ||
-                            (expected.earlier && inspect::names_tables(expected.earlier->result)));
+        if (known.may_sign && !known.can_carry(found)) {
+            warn_of_old_node(session_);
+        } else if (known.may_sign && found.is_inspected() &&
+                   (!known.seller ||
+                    with_names_of(found, *known.seller).explanations != check.explanations)) {
+            SANQUAN_TRY_ASSIGN(inspection_, make_inspection(request_.asset, content, check.result,
+                                                            check.explanations));
+        }
         return check.change.empty() ? Status() : announce_columns(known, check, withholds_names);
     }
 
@@ -354,9 +381,15 @@ class PublishRun {
                                      "this with their keys",
                                      "只有所有权人或其经营方可以变更承诺；请使用其密钥执行本命令"));
         }
-        const auto columns = withholds_names && inspect::names_tables(check.result)
-                                 ? std::vector<inspect::Column>()
-                                 : renewed_promise(known.promise->columns, check.result);
+        if (check.result.layout.hides_columns) {
+            return fail(Code::kColumnsPromised,
+                        session_.say("a new promise publishes the headings of personal data; if "
+                                     "they name no person, confirm them with --header-rows 1",
+                                     "新的承诺将公开个人数据的列名；如其中不含个人信息，请加 "
+                                     "--header-rows 1 予以确认"));
+        }
+        const auto renewed = renewed_promise(known.promise->columns, check.result);
+        const auto columns = check.result.layout.hides_tables ? without_tables(renewed) : renewed;
         SANQUAN_TRY_ASSIGN(promise_, make_promise(request_.asset, columns, note_.note()));
         return {};
     }

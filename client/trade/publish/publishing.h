@@ -11,6 +11,7 @@
 #include <string>
 #include <vector>
 
+#include "client/inspect/layout.h"
 #include "client/support/session.h"
 #include "client/trade/publish/edition_check.h"
 #include "client/trade/publish/seller_ledger.h"
@@ -32,6 +33,7 @@ struct PublishRequest {
     // Asked before a one-off file is corrected, which takes it off sale until its review.
     std::function<bool()> agrees_to_correct = [] { return true; };
     std::string not_personal = {};  // one COLUMN=REASON on each line
+    inspect::TypedDialect dialect = {};
     bool has_new_columns = false;
     // Told of a file that may be published, before any question or signature.
     std::function<void(const Publication&)> on_checked = [](const Publication& /*planned*/) {};

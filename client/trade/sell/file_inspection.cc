@@ -1,4 +1,4 @@
-// grammar: FOLDER/inspections/FINGERPRINT = what `sanquan inspect --json` prints
+// grammar: FOLDER/inspections/FINGERPRINT[.LAYOUT] = what `sanquan inspect --json` prints
 #include "client/trade/sell/file_inspection.h"
 
 #include <algorithm>
@@ -6,8 +6,10 @@
 #include <cstddef>
 #include <cstdint>
 #include <fstream>
+#include <functional>
 #include <iterator>
 #include <optional>
+#include <set>
 #include <span>
 #include <sstream>
 
@@ -44,8 +46,8 @@ std::optional<inspect::Inspection> load_remembered_inspection(const std::filesys
                                                                  : std::nullopt;
 }
 
-Result<inspect::Inspection> inspect_stored_object(const Language& language,
-                                                  seller::Source& source) {
+Result<inspect::Inspection> inspect_stored_object(const Language& language, seller::Source& source,
+                                                  const inspect::Layout& layout) {
     const std::uint64_t size = source.facts().size;
     if (size > kInspectedObjectBytesMax) {
         inspect::Inspection skipped;
@@ -62,7 +64,7 @@ Result<inspect::Inspection> inspect_stored_object(const Language& language,
         SANQUAN_TRY_ASSIGN(const std::size_t count, source.read(left));
         left = left.subspan(count);
     }
-    return inspect::inspect_bytes(bytes, language);
+    return inspect::inspect_bytes(bytes, language, layout);
 }
 
 std::vector<std::string> explanation_lines(const std::string& typed) {
@@ -79,8 +81,12 @@ std::vector<std::string> explanation_lines(const std::string& typed) {
 Result<inspect::Inspection> load_file_inspection(const Session& session,
                                                  const std::filesystem::path& folder,
                                                  const seller::ServedFile& file,
-                                                 const std::string& fingerprint) {
-    const std::filesystem::path note = folder / "inspections" / fingerprint;
+                                                 const std::string& fingerprint,
+                                                 const inspect::Layout& layout) {
+    const std::string stated = boost::json::serialize(inspect::layout_json(layout));
+    const std::string reading =
+        layout == inspect::Layout() ? "" : fmt::format(".{:x}", std::hash<std::string>()(stated));
+    const std::filesystem::path note = folder / "inspections" / (fingerprint + reading);
     if (const auto known = load_remembered_inspection(note)) {
         return *known;
     }
@@ -91,11 +97,11 @@ Result<inspect::Inspection> load_file_inspection(const Session& session,
     if (is_object) {
         SANQUAN_TRY_ASSIGN(const auto list, seller::load_served_files(folder));
         SANQUAN_TRY_ASSIGN(const auto source, seller::open_source(list, file));
-        SANQUAN_TRY_ASSIGN(result, inspect_stored_object(session, *source));
+        SANQUAN_TRY_ASSIGN(result, inspect_stored_object(session, *source, layout));
         SANQUAN_TRY_ASSIGN(present,
                            seller::load_source_fingerprint(session, folder, *source, file.salt));
     } else {
-        SANQUAN_TRY_ASSIGN(result, inspect::inspect_file(file.path, session));
+        SANQUAN_TRY_ASSIGN(result, inspect::inspect_file(file.path, session, layout));
         SANQUAN_TRY_ASSIGN(present,
                            seller::load_file_fingerprint(session, folder, file.path, file.salt));
     }
@@ -194,6 +200,36 @@ void warn_of_unread_parts(const Session& session, const std::filesystem::path& f
         session.warn(session.say("{0}: {1}", "{0}：{1}", visible(file.filename().string()),
                                  inspect::unread_text(session, result)));
     }
+}
+
+std::vector<inspect::Column> without_tables(const std::vector<inspect::Column>& columns) {
+    std::vector<inspect::Column> merged;
+    for (const inspect::Column& column : columns) {
+        const auto same = std::ranges::find(merged, column.name, &inspect::Column::name);
+        if (same == merged.end()) {
+            merged.emplace_back(column).sheet.clear();
+        } else if (!inspect::fits_type(column.type, same->type)) {
+            same->type = "string";
+        }
+    }
+    return merged;
+}
+
+std::string impersonal_file_name(const std::filesystem::path& file) {
+    // What follows a dot may be a surname.
+    const std::set<std::string> endings = {
+        ".csv",  ".tsv", ".txt", ".json", ".jsonl", ".xml",     ".xls",    ".xlsx", ".ods",
+        ".docx", ".pdf", ".zip", ".gz",   ".tar",   ".parquet", ".sqlite", ".jpg",  ".png"};
+    const std::string ending = file.extension().string();
+    return endings.contains(ending) ? "data" + ending : "data";
+}
+
+void warn_of_old_node(const Session& session) {
+    session.warn(
+        session.say("The inspection is not signed, because the node is too old to show it rightly. "
+                    "Run `sanquan sell` on this file after its upgrade.",
+                    "节点版本过旧，无法正确显示检查结果，因此未予签署。请在节点升级后对该文件执行 "
+                    "`sanquan sell`。"));
 }
 
 void warn_of_unsigned_inspection(const Session& session, const std::string& name, Code refusal) {

@@ -16,7 +16,8 @@ namespace sanquan::trade {
 Result<inspect::Inspection> load_file_inspection(const Session& session,
                                                  const std::filesystem::path& folder,
                                                  const seller::ServedFile& file,
-                                                 const std::string& fingerprint);
+                                                 const std::string& fingerprint,
+                                                 const inspect::Layout& layout = {});
 
 // `typed` has one COLUMN=REASON on each line. kBadRequest.
 Status check_explanations(const Language& language, const std::string& typed);
@@ -32,7 +33,14 @@ std::string unexplained_text(const Language& language, const std::vector<inspect
 // The columns that later editions should have. A column of whole numbers may get decimals.
 std::vector<inspect::Column> expected_columns(const inspect::Inspection& file);
 
+// The columns without the names of their tables, each name once.
+std::vector<inspect::Column> without_tables(const std::vector<inspect::Column>& columns);
+
+// What a file of personal data is called on the ledger, as "data.csv". Its own name may be a person's.
+std::string impersonal_file_name(const std::filesystem::path& file);
+
 // The sale or the edition goes on without its inspection.
+void warn_of_old_node(const Session& session);
 void warn_of_unsigned_inspection(const Session& session, const std::string& name, Code refusal);
 
 void warn_of_unread_parts(const Session& session, const std::filesystem::path& file,

@@ -167,6 +167,7 @@ struct SaleInspection {
     inspect::Inspection sample;
     std::string misfit;  // a warning, if the file lacks columns of the sample
     std::vector<inspect::Column> schema;
+    inspect::Layout stated_layout;
     Explanations explanations;
     FileInspections known;        // before this run signed
     std::string known_of;         // the asset

@@ -6,11 +6,12 @@
 #include <vector>
 
 #include "client/inspect/differences.h"
-#include "client/inspect/table_names.h"
+#include "client/inspect/hidden_names.h"
 #include "client/seller/fingerprints.h"
 #include "client/support/quota_trial.h"
 #include "client/support/read_file.h"
 #include "client/support/visible.h"
+#include "client/trade/edition_layout.h"
 #include "client/trade/sell/file_inspection.h"
 #include "client/trade/sell/sale_quotas.h"
 #include "client/trade/sell/series_sale.h"
@@ -30,7 +31,7 @@ bool sells_table(const Sale& sale) {
 }
 
 std::vector<inspect::Column> columns_to_promise(const Sale& sale) {
-    if (sale.options.promise_columns.text != "yes" || withholds_table_names(sale)) {
+    if (sale.options.promise_columns.text != "yes" || sale.inside.file.layout.hides_columns) {
         return {};
     }
     auto columns = expected_columns(sale.inside.file);
@@ -41,7 +42,7 @@ std::vector<inspect::Column> columns_to_promise(const Sale& sale) {
             column->type = stated.type;
         }
     }
-    return columns;
+    return sale.inside.file.layout.hides_tables ? without_tables(columns) : columns;
 }
 
 Status check_schema_fits(const Session& session, const Sale& sale) {
@@ -92,17 +93,60 @@ bool lacks_signed_inspection(const Sale& sale) {
     if (!sells_table(sale) || !inside.known.may_sign || inside.is_signed || inside.stays_unsigned) {
         return false;
     }
-    const auto& earlier = inside.known.seller;
-    if (withholds_table_names(sale)) {
-        return !earlier && inspect::is_checkable_without_names(inside.file);
+    if (!inside.known.can_carry(inside.file)) {
+        return false;
     }
+    const auto& earlier = inside.known.seller;
     const auto description = &inspect::Column::description;
-    return !earlier || earlier->explanations != inside.explanations ||
+    return !earlier || with_names_of(inside.file, *earlier).explanations != inside.explanations ||
+           earlier->result.layout.hides_columns != inside.file.layout.hides_columns ||
            !inspect::differences(Language(), earlier->result, inside.file, earlier->omitted_columns)
                 .empty() ||
            (sale.options.schema.is_stated &&
-            !std::ranges::equal(earlier->result.columns, inside.file.columns, {}, description,
-                                description));
+            (earlier->result.layout.schema != inside.file.layout.schema ||
+             !std::ranges::equal(earlier->result.columns, inside.file.columns, {}, description,
+                                 description)));
+}
+
+// Whoever promises columns asks for their names to be published. For personal data, that is not enough.
+void choose_sale_names(Sale& sale) {
+    SaleInspection& inside = sale.inside;
+    const bool is_personal = is_declared_personal(sale);
+    const bool is_confirmed = sale.options.header_rows.is_set ||
+                              (!is_personal && sale.options.promise_columns.text == "yes");
+    auto stated = is_confirmed ? inside.file.columns : inside.schema;
+    const auto published = published_columns(inside.known);
+    stated.insert(stated.end(), published.begin(), published.end());
+    inspect::choose_hidden_names(inside.file, is_personal, stated);
+}
+
+// A colleague who repeats the sale must not undo a correction.
+Status read_by_signed_layout(const Session& session, const SellingParty& party, Sale& sale) {
+    SaleInspection& inside = sale.inside;
+    const SaleOptions& options = sale.options;
+    const inspect::TypedDialect typed{options.header_rows.text, options.delimiter.text,
+                                      options.quoting.text};
+    const auto read = [&](inspect::Layout layout) {
+        layout.schema = options.schema.is_stated ? inside.stated_layout.schema : layout.schema;
+        return load_file_inspection(session, party.folder, sale.file, to_hex(sale.fingerprint),
+                                    layout);
+    };
+    if (sells_table(sale) && !inside.known.seller && inside.known.latest) {
+        SANQUAN_TRY_ASSIGN(inside.file, inspect_edition(session, read, inside.known, typed));
+    }
+    if (!sale.has_file() || !inside.known.seller) {
+        return {};
+    }
+    inspect::Layout layout = inside.known.seller->result.layout;
+    if (!layout.is_new_reading && layout.schema.empty()) {
+        return {};
+    }
+    SANQUAN_TRY_ASSIGN(layout.dialect, inspect::parse_dialect(session, typed, layout.dialect));
+    if (layout.dialect != inside.file.layout.dialect ||
+        layout.schema != inside.file.layout.schema) {
+        SANQUAN_TRY_ASSIGN(inside.file, read(layout));
+    }
+    return {};
 }
 
 Bytes with_other_line_ends(const Bytes& bytes) {
@@ -147,10 +191,6 @@ bool is_declared_personal(const Sale& sale) {
                : sale.way.asset.source_class() == api::SourceClass::kPersonalData;
 }
 
-bool withholds_table_names(const Sale& sale) {
-    return is_declared_personal(sale) && inspect::names_tables(sale.inside.file);
-}
-
 Status read_inspection_choices(const Session& session, const SellingParty& party, Sale& sale) {
     SaleOptions& options = sale.options;
     SANQUAN_TRY(check_explanations(session, options.not_personal.text));
@@ -165,9 +205,10 @@ Status read_inspection_choices(const Session& session, const SellingParty& party
                     session.say("--not-personal needs the file", "--not-personal 须同时指定文件"));
     }
     if (options.schema.is_stated) {
-        SANQUAN_TRY_ASSIGN(const auto columns, inspect::load_table_schema(options.schema.text));
-        options.schema_json.set(boost::json::serialize(inspect::table_schema(columns)));
-        if (options.schema_json.text.size() > kNotedSchemaBytesMax) {
+        SANQUAN_TRY_ASSIGN(const auto schema, inspect::load_table_schema(options.schema.text));
+        options.schema_json.set(boost::json::serialize(inspect::table_schema(schema.columns)));
+        options.cell_rules.set(schema.cell_rules);
+        if (options.schema_json.text.size() + schema.cell_rules.size() > kNotedSchemaBytesMax) {
             return bad_choice(
                 session, sale, options.schema,
                 session.say("a schema of at most 256 KiB", "不超过 256 KiB 的表结构"));
@@ -175,15 +216,21 @@ Status read_inspection_choices(const Session& session, const SellingParty& party
     }
     if (const auto noted = parse_strict_json(options.schema_json.text)) {
         SANQUAN_TRY_ASSIGN(sale.inside.schema, inspect::columns_of_schema(*noted));
+        sale.inside.stated_layout.schema = options.cell_rules.text;
     }
+    SANQUAN_TRY_ASSIGN(
+        sale.inside.stated_layout.dialect,
+        inspect::parse_dialect(
+            session, {options.header_rows.text, options.delimiter.text, options.quoting.text}));
     return {};
 }
 
 Status inspect_sale(const Session& session, const SellingParty& party, Sale& sale) {
     SaleInspection& inside = sale.inside;
     if (sale.has_file()) {
-        SANQUAN_TRY_ASSIGN(inside.file, load_file_inspection(session, party.folder, sale.file,
-                                                             to_hex(sale.fingerprint)));
+        SANQUAN_TRY_ASSIGN(inside.file,
+                           load_file_inspection(session, party.folder, sale.file,
+                                                to_hex(sale.fingerprint), inside.stated_layout));
         warn_of_unread_parts(session, sale.file.path, inside.file);
     }
     if (!sale.sample.empty()) {
@@ -208,12 +255,18 @@ Status read_inspections_of_sale(const Session& session, const SellingParty& part
         SANQUAN_TRY_ASSIGN(inside.known,
                            load_inspections(ledger, sale.file.asset, sale.fingerprint));
         inside.known_of = sale.file.asset;
+        if (inside.known.may_sign && !inside.known.seller && !inside.known.can_carry(inside.file)) {
+            warn_of_old_node(session);
+        }
     }
+    SANQUAN_TRY(read_by_signed_layout(session, party, sale));
+    choose_sale_names(sale);
     // What was signed for this file stands, unless this run says something else.
     const auto& earlier = inside.known.seller ? inside.known.seller : inside.known.latest;
     if (earlier) {
-        inside.explanations = earlier->explanations;
-        inspect::describe_columns(inside.file, earlier->result.columns);
+        const SignedInspection named = with_names_of(inside.file, *earlier);
+        inside.explanations = named.explanations;
+        inspect::describe_columns(inside.file, named.result.columns);
     }
     if (!earlier || sale.options.schema.is_stated) {
         inspect::describe_columns(inside.file, inside.schema);
@@ -245,7 +298,7 @@ Status read_inspections_of_sale(const Session& session, const SellingParty& part
 bool could_promise_columns(const SellingParty& party, const Sale& sale) {
     return party.has_rules_5 && !sale.failure && is_series(sale) && !sale.series.is_live &&
            sells_table(sale) && !sale.options.promise_columns.is_set &&
-           !withholds_table_names(sale) &&
+           !sale.inside.file.layout.hides_columns &&
            make_promise(sale.file.asset, expected_columns(sale.inside.file));
 }
 
@@ -256,7 +309,7 @@ bool will_change_promise(const Sale& sale) {
     const bool is_first = option.text == "yes" && !known.latest && !known.promise &&
                           sells_table(sale) && !sale.inside.stays_unsigned;
     if (sale.inside.has_changed_promise || (!option.is_stated && !is_first) ||
-        (option.text == "yes" && withholds_table_names(sale))) {
+        (option.text == "yes" && sale.inside.file.layout.hides_columns)) {
         return false;
     }
     return columns_to_promise(sale) != known.promise.value_or(ColumnPromise()).columns;
@@ -274,9 +327,9 @@ Status add_inspection_moves(const Sale& sale, SaleMoves& moves) {
     }
     if (lacks_signed_inspection(sale)) {
         moves.steps.emplace_back("inspection");
-        SANQUAN_TRY_ASSIGN(moves.operations.emplace_back(),
-                           make_inspection(sale.file.asset, sale.fingerprint, inside.file,
-                                           inside.explanations, is_declared_personal(sale)));
+        SANQUAN_TRY_ASSIGN(
+            moves.operations.emplace_back(),
+            make_inspection(sale.file.asset, sale.fingerprint, inside.file, inside.explanations));
     }
     return {};
 }

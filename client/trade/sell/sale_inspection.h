@@ -10,10 +10,8 @@ namespace sanquan::trade {
 
 // By the ledger's record, or by --source before the registration.
 bool is_declared_personal(const Sale& sale);
-// Whether it is personal data with several tables, whose columns are neither listed nor promised.
-bool withholds_table_names(const Sale& sale);
 
-// Reads --not-personal, --schema and --promise-columns. kBadRequest.
+// Reads --not-personal, --schema, the dialect and --promise-columns. kBadRequest.
 Status read_inspection_choices(const Session& session, const SellingParty& party, Sale& sale);
 
 // Inspects the file, whose fingerprint is known, and the sample.

@@ -8,6 +8,9 @@
 #include "client/seller/fingerprints.h"
 #include "client/support/directory.h"
 #include "client/support/file_digest.h"
+#include "client/support/open_file.h"
+#include "client/support/read_file.h"
+#include "client/support/write_file.h"
 #include "client/trade/sell/api_sale.h"
 #include "client/trade/sell/listing_vat.h"
 #include "client/trade/sell/product_sale.h"
@@ -212,11 +215,27 @@ void place_text(const std::string& text, const std::string& chinese, wire::Text&
     (has_chinese && chinese.empty() ? *place.mutable_zh() : *place.mutable_en()) = text;
 }
 
-void describe_dataset(const SellingParty& party, Sale& sale) {
+// SECURITY: a file of personal data may be named after a person. One salt serves the whole folder, so that the same name finds the same asset.
+Result<std::string> load_public_identifier(const SellingParty& party, const Sale& sale) {
+    constexpr std::size_t kShownDigits = 12;
+    if (sale.options.source.text != "PERSONAL_DATA" || !sale.has_file()) {
+        return usual_identifier(sale);
+    }
+    const std::filesystem::path file = party.folder / "names.salt";
+    if (std::error_code unknown; !std::filesystem::exists(file, unknown)) {
+        SANQUAN_TRY(make_private_folder(party.folder));
+        SANQUAN_TRY(write_file(file, to_hex(random_bytes(kDigestBytes)), true));
+    }
+    SANQUAN_TRY_ASSIGN(const Bytes salt, read_whole_file(file, 2 * kDigestBytes));
+    return "data-" + hash(party.chain.content_hash(), {salt, usual_identifier(sale)})
+                         .hex()
+                         .substr(0, kShownDigits);
+}
+
+void describe_dataset(const SellingParty& party, const std::string& usual, Sale& sale) {
     const std::filesystem::path name =
         (sale.file.object.empty() ? sale.file.path : std::filesystem::path(sale.file.object))
             .filename();
-    const std::string usual = usual_identifier(sale);
     sale.options.identifier.set_default(usual);
     wire::Dataset& dataset = *sale.registration.mutable_dataset();
     dataset.set_catalogue(party.id);
@@ -317,7 +336,8 @@ Status describe_sale(Session& session, const SellingParty& party, Sale& sale) {
     }
     wire::RegisterAsset& registration = sale.registration;
     registration.Clear();
-    describe_dataset(party, sale);
+    SANQUAN_TRY_ASSIGN(const std::string identifier, load_public_identifier(party, sale));
+    describe_dataset(party, identifier, sale);
     wire::SourceClass source = wire::ENTERPRISE_DATA;
     wire::SourceClass_Parse(sale.options.source.text, &source);
     wire::Level level = wire::GENERAL;

@@ -16,6 +16,8 @@
 #include "client/support/answer.h"
 #include "client/support/visible.h"
 #include "client/trade/dated_name.h"
+#include "client/trade/sell/file_inspection.h"
+#include "client/trade/sell/sale_inspection.h"
 #include "client/trade/sell/sale_records.h"
 #include "ledger/base/number.h"
 #include "ledger/codec/json_format.h"
@@ -236,6 +238,9 @@ void note_first_edition(const Session& session, TimeMs now, Sale& sale) {
         sale.options.first_size.set(std::to_string(sale.size));
         sale.options.first_name.set(fits ? name : "");
         sale.options.first_date.set(date.empty() ? date_text(now, session.zone) : date);
+    }
+    if (is_declared_personal(sale)) {
+        sale.options.first_name.set(impersonal_file_name(sold_path(sale)));
     }
     if (sale.options.date.is_stated) {
         sale.options.first_date.set(sale.options.date.text);

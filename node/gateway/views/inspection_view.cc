@@ -109,6 +109,31 @@ json::array inspected_columns(const SignedDetail& details) {
     return columns;
 }
 
+json::object signed_layout_json(const SignedDetail& layout) {
+    json::object shown;
+    for (const auto& member : layout.members()) {
+        const std::string_view name = member.key();
+        if (name == "title_rows" || name == "header_rows") {
+            shown[name] = layout.of(name).count();
+        } else if (name == "delimiter" || name == "schema") {
+            shown[name] = layout.of(name).text();
+        } else if (name == "quoting" || name == "doubtful" || name == "new_reading" ||
+                   name == "hides_tables" || name == "hides_columns") {
+            shown[name] = layout.of(name).is_true();
+        }
+    }
+    return shown;
+}
+
+bool has_second_form(const wire::StatementRecord& statement) {
+    const json::value parsed = joined_details(statement);
+    return SignedDetail(&parsed).of("form").count() > 1;
+}
+
+json::value* inspections_in(json::object& holder) {
+    return holder.if_contains(holder.contains("inspections") ? "inspections" : "inspections_v2");
+}
+
 json::object signed_by_json(const wire::StatementRecord& statement) {
     return {{"statement", statement.id()},
             {"signer", statement.signer()},
@@ -140,6 +165,9 @@ json::object inspection_json(const wire::StatementRecord& statement) {
             list.emplace_back(json::object{{"name", sheets.at(i).at(0).text()},
                                            {"rows", sheets.at(i).at(1).count()}});
         }
+    }
+    if (const SignedDetail layout = details.of("layout"); !layout.members().empty()) {
+        result["layout"] = signed_layout_json(layout);
     }
     result["columns"] = inspected_columns(details);
     json::object shown = signed_by_json(statement);
@@ -240,6 +268,7 @@ void add_inspections(const StateSnapshot& state, const std::string& code, ByteVi
     const std::string key = to_hex(file.empty() ? file_on_sale(view, code) : Bytes(file));
     json::object& shown = holder["inspections"].emplace_object();
     shown["file"] = key;
+    shown["knows_layouts"] = true;
     shown["may_sign"] =
         viewer && !viewer->only_delivers && inspectors.may_sign(viewer->organisation);
     add_column_promise(state, subject, shown);
@@ -260,17 +289,25 @@ void add_inspections(const StateSnapshot& state, const std::string& code, ByteVi
             seller = mark;
         }
     }
+    bool is_second_form = false;
     for (const auto& [name, id] :
          {std::pair("seller", seller.id()), std::pair("office", office.id())}) {
         if (const auto statement = contracts::find_statement(view, id)) {
             shown[name] = inspection_json(*statement);
+            is_second_form = is_second_form || has_second_form(*statement);
         }
+    }
+    // Buyers of release 0.4.0 would reject the file. They look for no statement if the member that they know is absent.
+    if (is_second_form) {
+        json::object moved = std::move(shown);
+        holder.erase("inspections");
+        holder["inspections_v2"] = std::move(moved);
     }
 }
 
 void add_related_inspections(const StateSnapshot& state, const std::string& code,
                              json::object& holder) {
-    json::value* shown = holder.if_contains("inspections");
+    json::value* shown = inspections_in(holder);
     if (shown == nullptr) {
         return;
     }
@@ -280,7 +317,7 @@ void add_related_inspections(const StateSnapshot& state, const std::string& code
         json::object earlier;
         add_inspections(state, code, raw, std::nullopt, earlier);
         for (const char* signer : {"seller", "office"}) {
-            if (const auto* counted = earlier["inspections"].as_object().if_contains(signer)) {
+            if (const auto* counted = inspections_in(earlier)->as_object().if_contains(signer)) {
                 shown->as_object()["before"] = *counted;
             }
         }

@@ -101,7 +101,9 @@ TEST_CASE_METHOD(DescribedBuying, "A file that differs from its inspection is no
     }
     SECTION("even if the seller names another version") {
         stated["result"].as_object()["version"] = inspect::kInspectorVersion + 1;
+        stated["result"].as_object()["bytes"] = seller.bytes.size();
         CHECK(buy() == "NOT_AS_DESCRIBED");
+        CHECK(report.check.complaint.empty());
     }
 }
 

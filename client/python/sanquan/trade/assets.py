@@ -66,4 +66,4 @@ class AsyncAssets:
     async def inspections(self, asset: str, *, content: str | None = None) -> Inspections:
         """The signed results for the file that a buyer would get now, or for the edition with the fingerprint `content`."""
         answer = await self._session.get(answers.InspectionsAnswer, f"/v1/assets/{segment(asset)}/inspections", file=content)
-        return Inspections.from_json(answer.get("inspections"))
+        return Inspections.from_json(answer.get("inspections") or answer.get("inspections_v2"))

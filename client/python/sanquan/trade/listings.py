@@ -227,4 +227,5 @@ class AsyncListings:
             plan=Plan.from_json(about["plan"]) if "plan" in about else None, successor=about.get("successor") or None,
             series=Series.from_json(about["series"]) if "series" in about else None, trial_used=about.get("trial_used", False),
             undeliverable=time_of(about["undeliverable"]["since_ms"]) if "undeliverable" in about else None,
-            customers=about.get("customers"), inspections=Inspections.from_json(about["inspections"]) if "inspections" in about else None)
+            customers=about.get("customers"),
+            inspections=Inspections.from_json(told) if (told := about.get("inspections") or about.get("inspections_v2")) else None)

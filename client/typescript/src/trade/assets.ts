@@ -59,7 +59,8 @@ export class Assets {
   /** The signed results for the file that a buyer would get now, or for the edition with the fingerprint `content`. */
   async inspections(asset: string, { content }: { content?: string } = {}): Promise<Inspections> {
     const path = `/v1/assets/${segment(asset)}/inspections`;
-    return readInspections((await this.session.get<api.InspectionsAnswer>(path, { file: content })).inspections);
+    const answer = await this.session.get<api.InspectionsAnswer>(path, { file: content });
+    return readInspections(answer.inspections ?? answer.inspections_v2);
   }
 }
 

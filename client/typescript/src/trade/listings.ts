@@ -274,7 +274,8 @@ export class Listings {
       undeliverable: about.undeliverable && timeOf(about.undeliverable.since_ms),
       trialUsed: about.trial_used ?? false,
       customers: about.customers === undefined ? undefined : Number(about.customers),
-      inspections: about.inspections && readInspections(about.inspections),
+      inspections:
+        (about.inspections ?? about.inspections_v2) && readInspections(about.inspections ?? about.inspections_v2),
       fee: feeOf(terms.split),
       raw,
     };

@@ -7,13 +7,14 @@ import OwnerList from '../../shared/assets/OwnerList.vue';
 import ActionButtons from '../../shared/forms/ActionButtons.vue';
 import { editDescription } from '../../shared/registration/revision';
 import type { Product } from './product';
+import { inspectionsIn } from '../../shared/inspection/signed';
 
 const { product } = defineProps<{ product: Product }>();
 const dataset = computed(() => product.asset.dataset.dataset);
 const isOwner = computed(() => product.asset.asset.owners.some(({ organisation }) => organisation === me.value?.id));
 /** The table of columns has usually named them already. */
 const fields = computed(() => {
-  const [all, { office, seller }] = [fieldsOf(dataset.value.keywords), { ...product.about.inspections }];
+  const [all, { office, seller }] = [fieldsOf(dataset.value.keywords), { ...inspectionsIn(product.about) }];
   return all.every((field) => (office ?? seller)?.result.columns.some(({ name }) => name === field)) ? [] : all;
 });
 const topics = computed(() => topicsOf(dataset.value.keywords));

@@ -14,11 +14,13 @@ import QualityReport from './QualityReport.vue';
 import SealedOffer from './SealedOffer.vue';
 import SuccessorNotice from './SuccessorNotice.vue';
 import { termsOf } from './terms';
+import { inspectionsIn } from '../../shared/inspection/signed';
 
 // Most products have no editions, so the page need not wait for the cryptography of their downloads.
 const EditionList = defineAsyncComponent(() => import('../../shared/editions/EditionList.vue'));
 const { product } = defineProps<{ product: Product; manages: boolean }>();
 const sells = computed(() => product.listing.seller === me.value?.id);
+const inspections = computed(() => inspectionsIn(product.about));
 </script>
 
 <template>
@@ -34,10 +36,7 @@ const sells = computed(() => product.listing.seller === me.value?.id);
       <PublicityChoice v-if="sells && may('sell')" :product="product" />
     </div>
     <div class="stack">
-      <InspectionCard
-        v-if="product.about.inspections && !product.listing.calls"
-        :inspections="product.about.inspections"
-      />
+      <InspectionCard v-if="inspections && !product.listing.calls" :inspections="inspections" />
       <SampleView :announced="product.about.has_sample" :asset="product.asset.code" :seller="product.listing.seller" />
       <DataFacts :product="product" />
       <EditionList

@@ -1,7 +1,7 @@
 // The check of a downloaded file against its signed inspection, and for an order against the sample too.
 import type { api, Source } from '@sanquan/client';
 import { get } from '../../frame';
-import { differences, sampleMisfit } from '../inspection/differences';
+import { differences, needsCommandLine, sampleMisfit } from '../inspection/differences';
 import { loadOrderedInspection } from '../inspection/ordered';
 import { inspect, INSPECTOR_VERSION } from '../inspection/result';
 import { loadInspections } from '../inspection/signed';
@@ -40,5 +40,7 @@ export async function checkDescription(
     ...(stated ? differences(stated, counted) : []),
     ...(sample ? sampleMisfit(sample.result, counted, sample.isLater) : []),
   ];
-  return found.length || !stated || stated.result.version === INSPECTOR_VERSION ? found : undefined;
+  return found.length || !stated || (stated.result.version === INSPECTOR_VERSION && !needsCommandLine(stated))
+    ? found
+    : undefined;
 }

@@ -4,7 +4,7 @@ import type { api } from '@sanquan/client';
 import { may, t } from '../../frame';
 import type { Answers, Field } from '../forms/form';
 import { ChosenFile } from '../inspection/chosen-file';
-import { departures, fitsType, otherOrder, undatedLabel } from '../inspection/differences';
+import { departures, fitsType, needsCommandLine, otherOrder, undatedLabel } from '../inspection/differences';
 import {
   expectedColumns,
   explanationOf,
@@ -15,6 +15,7 @@ import {
   type Inspection,
 } from '../inspection/result';
 import { loadInspections, promiseOperation } from '../inspection/signed';
+import { withNamesOf } from '../inspection/hidden-names';
 
 const counterpart = (column: Column, others: Column[] = []) =>
   others.find((one) => undatedLabel(one) === undatedLabel(column));
@@ -71,27 +72,31 @@ const heldBackText = (mayChange: boolean) =>
 export async function loadEditionCheck({ code, asset }: api.Asset, isLive: boolean, corrected?: string) {
   const { promise, latest, seller, may_sign: maySign = false } = (await loadInspections(code, corrected)) ?? {};
   const since = (other: api.SignedInspection, result: Inspection) =>
-    departures(expectedColumns(other.result.columns), result, !other.omitted_columns);
+    departures(expectedColumns((withNamesOf(result, other) ?? other).result.columns), result, !other.omitted_columns);
   function changes(result?: Inspection): string[] {
     if (!result || (corrected && seller && since(seller, result).length === 0)) return [];
     if (promise) return departures(promise.columns, result);
     return latest ? since(latest, result) : [];
   }
-  const chosen = new ChosenFile({
+  const named = (signed?: api.SignedInspection) => withNamesOf(chosen.result, signed);
+  const chosen: ChosenFile = new ChosenFile({
+    published: [...(promise?.columns ?? []), ...(latest?.result.columns ?? [])],
     isPersonal: () => asset.source_class === 'PERSONAL_DATA',
     isDeclared: (_, column) =>
       asset.source_class === 'PERSONAL_DATA' &&
       !asset.desensitised &&
-      (!latest || hadIdentifiers(column, latest) || hadIdentifiers(column, corrected ? seller : undefined)),
+      (!latest ||
+        hadIdentifiers(column, named(latest)) ||
+        hadIdentifiers(column, corrected ? named(seller) : undefined)),
     advice: () =>
       t(
         '请从文件中删除这些内容，或在下方说明其为何不属于个人信息。',
         'Remove them from the file, or explain below why they are not personal.',
       ),
-    carried: (result) => carriedExplanations(latest, result),
+    carried: (result) => carriedExplanations(named(latest), result),
     describe: (column) => counterpart(column, latest?.result.columns)?.description,
     remarks: (result) =>
-      changes(result).length ? changes(result) : otherOrder((promise ?? latest?.result)?.columns ?? [], result),
+      changes(result).length ? changes(result) : otherOrder((promise ?? named(latest)?.result)?.columns ?? [], result),
   });
   const isBroken = () => Boolean(promise) && changes(chosen.result).length > 0;
   const mayPromise = () => isLive && maySign && may('sell') && Boolean(chosen.result?.rows);
@@ -101,7 +106,21 @@ export async function loadEditionCheck({ code, asset }: api.Asset, isLive: boole
     async requirePassed(answers: Answers) {
       await chosen.requireExplained(answers);
       if (isBroken() && chosen.result?.reason === 'too_large') throw new Error(notInspectedText(chosen.result));
+      if (latest && needsCommandLine(latest) && changes(chosen.result).length)
+        throw new Error(
+          t(
+            '该系列指定了文件的读取方式，请用命令行发布。',
+            'This series states how its files are read. Publish on the command line.',
+          ),
+        );
       if (isBroken() && !answers.change) throw new Error(heldBackText(mayPromise()));
+      if (answers.change && chosen.hidesColumns(answers))
+        throw new Error(
+          t(
+            '新的承诺将公开列名，请先确认列名可以公开。',
+            'A new promise publishes the names of the columns. Confirm them first.',
+          ),
+        );
     },
     operations: (answers: Answers) => [
       ...(maySign ? chosen.operations(code, answers) : []),
@@ -109,7 +128,7 @@ export async function loadEditionCheck({ code, asset }: api.Asset, isLive: boole
         ? [
             promiseOperation(
               code,
-              chosen.hasPrivateNames(answers) ? [] : renewedColumns(promise.columns, chosen.result),
+              chosen.promisable(answers, renewedColumns(promise.columns, chosen.result)),
               answers.change,
             ),
           ]

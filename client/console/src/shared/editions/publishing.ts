@@ -9,6 +9,7 @@ import { checkRoom, loadShelf, quotaText, type Shelf } from '../selling/host';
 import { hostReadsText } from '../selling/hosting';
 import { storeFile, type Keeper } from '../selling/upload';
 import { loadEditionCheck } from './edition-check';
+import { publicFileName } from '../inspection/hidden-names';
 
 /** Who must get the file. It throws if somebody delivers for the reader whom this page cannot reach. */
 async function requireKeeper(code: string): Promise<Keeper | undefined> {
@@ -118,7 +119,13 @@ async function publishingForm(code: string, corrected?: api.Edition): Promise<Fo
     },
     operations(answers) {
       const { content, date, note, change } = answers;
-      const edition = { content, size: file?.size, name: file?.name, date, replaces: corrected?.number };
+      const edition = {
+        content,
+        size: file?.size,
+        name: file && publicFileName(file.name, asset.source_class),
+        date,
+        replaces: corrected?.number,
+      };
       // A network may require the inspection, so it comes first.
       return [
         ...check.operations(answers),

@@ -5,10 +5,11 @@ import { LoadState, may, t, useLoad } from '../../frame';
 import ActionButtons from '../forms/ActionButtons.vue';
 import { action, type Form } from '../forms/form';
 import { ChosenFile } from './chosen-file';
-import { provenDifferences } from './differences';
+import { needsCommandLine, provenDifferences } from './differences';
 import InspectionCard from './InspectionCard.vue';
 import { notInspectedText, type Inspection } from './result';
 import { loadInspections } from './signed';
+import { withNamesOf } from './hidden-names';
 
 const { code, asset, file, isOffice } = defineProps<{
   isProvided?: boolean;
@@ -31,7 +32,8 @@ function inspectionForm({ file: registered, seller, latest }: api.FileInspection
         '请在下方说明其为何不属于个人信息，否则请更正该文件。',
         'Explain below why they are not personal, or correct the file.',
       ),
-    carried: () => (isOffice && (seller ?? latest)?.explanations) || {},
+    carried: (result) => (isOffice && withNamesOf(result, seller ?? latest)?.explanations) || {},
+    published: (seller ?? latest)?.result.columns,
     remarks: contradictions,
   });
   const check = (digest: string) =>
@@ -45,11 +47,11 @@ function inspectionForm({ file: registered, seller, latest }: api.FileInspection
     async prepare(answers) {
       await chosen.requireExplained(answers);
       if (chosen.result?.inspected === false) throw new Error(notInspectedText(chosen.result));
-      if (chosen.hasPrivateNames(answers))
+      if (seller && needsCommandLine(seller))
         throw new Error(
           t(
-            '在此签署会公开个人数据内含文件或工作表的名称。请改用命令行，它不会记录这些名称。',
-            'Signing here would publish the names of the files or sheets inside personal data. Use the command line, which leaves them out.',
+            '卖方指定了该文件的读取方式，请用命令行检查。',
+            'The seller has stated how this file is read. Inspect it on the command line.',
           ),
         );
     },

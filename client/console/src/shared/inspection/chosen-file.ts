@@ -3,11 +3,13 @@ import { h, shallowRef } from 'vue';
 import { hasRules5, t } from '../../frame';
 import type { Answers, Field } from '../forms/form';
 import ChosenFileView from './ChosenFileView.vue';
-import { explanationOf, findingsOf, findingText, inspect, labelOf, namesText } from './result';
+import { explanationOf, findingsOf, findingText, hasHeading, inspect, labelOf, namesText } from './result';
 import type { Column, Explanations, Inspection } from './result';
 import { inspectionOperation, promiseOperation } from './signed';
+import { hasDoubtfulNames } from './hidden-names';
 
 const EXPLANATION_LETTERS_MAX = 120;
+const NAMES_SHOWN_MAX = 20;
 const questionOf = (column: Column) => `explain-${encodeURIComponent(labelOf(column))}`;
 
 interface Circumstances {
@@ -18,6 +20,8 @@ interface Circumstances {
   advice(): string;
   /** The explanations that still hold for this result. */
   carried?(result: Inspection): Explanations;
+  /** The columns whose names are on the ledger already. */
+  published?: Column[];
   describe?(column: Column): string | undefined;
   remarks?(result: Inspection): string[];
 }
@@ -51,7 +55,10 @@ export class ChosenFile {
           advice: this.circumstances.advice(),
           remarks: (this.result && this.circumstances.remarks?.(this.result)) ?? [],
         }),
-      followUps: (answers) => this.#open(answers).map(explanationField),
+      followUps: (answers) => [
+        ...(this.#needsConsent(answers) ? [namesField(this.#unpublished())] : []),
+        ...this.#open(answers).map(explanationField),
+      ],
     };
   }
 
@@ -70,16 +77,27 @@ export class ChosenFile {
     return { ...this.#carried(), ...Object.fromEntries(given.filter(([, reason]) => reason)) };
   }
 
-  /** The files and sheets inside personal data are often named after people, and every column's label holds such a name. */
-  hasPrivateNames = (answers: Answers): boolean =>
-    this.circumstances.isPersonal(answers) && Boolean(this.result?.columns.some(({ sheet }) => sheet));
+  hidesColumns = (answers: Answers): boolean =>
+    this.#needsConsent(answers) && answers[namesQuestion(this.#unpublished())] !== 'yes';
+
+  /** The files and sheets inside personal data are often named after people. */
+  promisable = (answers: Answers, columns: Column[]): Column[] =>
+    this.circumstances.isPersonal(answers)
+      ? [...new Map(columns.map((one) => [one.name, { ...one, sheet: undefined }])).values()]
+      : columns;
 
   /** What there is to sign, given the answers `content` and `promise`. */
   operations(asset: string, answers: Answers, office?: { contradicts: boolean }) {
-    if (!hasRules5() || !this.result?.inspected || this.hasPrivateNames(answers)) return [];
+    if (!hasRules5() || !this.result?.inspected) return [];
+    const layout = {
+      hides_tables: this.circumstances.isPersonal(answers) && Boolean(this.result.sheets),
+      hides_columns: this.hidesColumns(answers),
+    };
     return [
-      inspectionOperation(asset, answers.content, this.result, this.explanations(answers), office),
-      ...(answers.promise === 'yes' ? [promiseOperation(asset, this.result.columns)] : []),
+      inspectionOperation(asset, answers.content, { ...this.result, layout }, this.explanations(answers), office),
+      ...(answers.promise === 'yes' && !layout.hides_columns
+        ? [promiseOperation(asset, this.promisable(answers, this.result.columns))]
+        : []),
     ];
   }
 
@@ -98,7 +116,7 @@ export class ChosenFile {
         'An edition that breaks the promise is held back. You can change it, and subscribers are told.',
       ),
       asked: (answers) =>
-        hasRules5() && this.result?.inspected !== false && !this.hasPrivateNames(answers) && applies(answers),
+        hasRules5() && this.result?.inspected !== false && !this.hidesColumns(answers) && applies(answers),
     };
   }
 
@@ -118,6 +136,16 @@ export class ChosenFile {
     this.#work.catch(() => undefined); // The form shows the failure when it is sent.
   }
 
+  #unpublished(): Column[] {
+    const known = new Set(this.circumstances.published?.map(({ name }) => name));
+    return this.result?.inspected ? this.result.columns.filter((one) => hasHeading(one) && !known.has(one.name)) : [];
+  }
+
+  #needsConsent(answers: Answers): boolean {
+    if (!this.result || this.#unpublished().length === 0) return false;
+    return this.circumstances.isPersonal(answers) || hasDoubtfulNames(this.result);
+  }
+
   #carried = () => this.result && this.circumstances.carried?.(this.result);
 
   #open(answers: Answers): Column[] {
@@ -127,6 +155,27 @@ export class ChosenFile {
     );
   }
 }
+
+/** An answer about one file's names must not count for the next file's. */
+const namesQuestion = (columns: Column[]) => `names-${encodeURIComponent(columns.map(({ name }) => name).join())}`;
+
+const namesField = (columns: Column[]): Field => ({
+  name: namesQuestion(columns),
+  wide: true,
+  optional: true,
+  label: t('列名是否公开', 'Names of the columns'),
+  choices: [
+    { value: 'no', label: t('不公开', 'Keep them private') },
+    {
+      value: 'yes',
+      label: t('确为表头且不含个人信息，予以公开', 'Publish them: they are headings, and name no person'),
+    },
+  ],
+  hint: t(
+    `不选则不公开。公开后无法删除：${namesText(columns.slice(0, NAMES_SHOWN_MAX))}`,
+    `They stay private unless you choose. Once published, they can never be erased: ${namesText(columns.slice(0, NAMES_SHOWN_MAX))}`,
+  ),
+});
 
 function explanationField(column: Column): Field {
   const [name, most] = [namesText([column]), EXPLANATION_LETTERS_MAX];

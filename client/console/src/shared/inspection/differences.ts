@@ -12,6 +12,7 @@ import {
   type Column,
   type Inspection,
 } from './result';
+import { withHiddenNames } from './hidden-names';
 
 const SENTENCES_MAX = 12;
 
@@ -66,9 +67,12 @@ function match(stated: Column[], counted: Column[], keyOf = labelOf) {
 }
 
 export interface Stated {
-  result: Pick<Inspection, 'version' | 'bytes' | 'rows' | 'repeated_rows' | 'columns'>;
+  result: Pick<Inspection, 'version' | 'bytes' | 'rows' | 'repeated_rows' | 'columns' | 'layout'>;
   omitted_columns: number;
 }
+
+/** The browser only guesses, so it cannot count by a layout that departs from its guess. */
+export const needsCommandLine = ({ result: { layout } }: Stated) => Boolean(layout?.new_reading || layout?.schema);
 
 /** An office calls only those counts wrong that were made in its own way. */
 export const provenDifferences = (stated: Stated, counted: Inspection) =>
@@ -77,14 +81,16 @@ export const provenDifferences = (stated: Stated, counted: Inspection) =>
 /** The signer names the version, so the size, the rows and the names are compared under any. */
 export function differences({ result: stated, omitted_columns: omitted }: Stated, counted: Inspection): string[] {
   const isComparable = stated.version === INSPECTOR_VERSION;
+  const size = unequal(t('字节数', 'The number of bytes'), counted.bytes, stated.bytes);
+  if (needsCommandLine({ result: stated, omitted_columns: omitted }) && !counted.layout) return size;
   if (!counted.inspected) return noTable(counted);
-  const { pairs, missing, added } = match(stated.columns, counted.columns);
+  const { pairs, missing, added } = match(stated.columns, withHiddenNames(counted, stated.layout).columns);
   // A signer leaves out columns without identifiers first, so an omission cannot hide any.
   const hadRoom = stated.columns.length === 0 || stated.columns.some(({ identifiers }) => !identifiers);
   const repeated = !isComparable || counted.repeated_rows_estimated ? stated.repeated_rows : counted.repeated_rows;
   return [
     ...unequal(t('行数', 'The number of rows'), counted.rows, stated.rows),
-    ...unequal(t('字节数', 'The number of bytes'), counted.bytes, stated.bytes),
+    ...size,
     ...unequal(t('重复行数', 'The number of repeated rows'), repeated, stated.repeated_rows),
     ...listed(missing, lacks),
     ...listed(
@@ -114,7 +120,13 @@ export function departures(expected: Column[], edition: Inspection, isWhole = tr
   if (!edition.inspected) return [notInspectedText(edition)];
   if (!edition.rows) return [t('该文件没有数据行。', 'The file has no rows.')];
   const columns = edition.columns.filter(({ name }) => name !== NOTES_COLUMN);
-  const { pairs, missing, added } = match(expected, columns, undatedLabel);
+  // A promise is about columns, whatever files hold them.
+  const tablesOf = (all: Column[]) => [...new Set(all.map((one) => undatedLabel({ ...one, name: '' })))].sort().join();
+  const { pairs, missing, added } = match(
+    expected,
+    columns,
+    tablesOf(expected) === tablesOf(columns) ? undatedLabel : ({ name }) => name,
+  );
   return [...listed(missing, lacks), ...listed(isWhole ? added : [], adds), ...pairs.flatMap(otherType)].slice(
     0,
     SENTENCES_MAX,

@@ -32,7 +32,7 @@ function unpacked({ terms }: api.StatementEntry['statement']): Stated {
   const [version, bytes, repeated_rows] = [details.version, details.bytes, details.repeated_rows].map(countOf);
   return {
     omitted_columns: countOf(details.omitted_columns),
-    result: { version, bytes, repeated_rows, rows: Number(field('rows')), columns },
+    result: { version, bytes, repeated_rows, rows: Number(field('rows')), columns, layout: Object(details.layout) },
   };
 }
 

@@ -6,18 +6,23 @@ import {
   explanationOf,
   findingsOf,
   KINDS,
+  NOTES_COLUMN,
   type Column,
   type Explanations,
   type Inspection,
 } from './result';
+import { movedExplanations, withHiddenNames } from './hidden-names';
 
 const PIECE_BYTES_MAX = 512;
 const PIECES_MAX = 28;
 
+export const inspectionsIn = (holder: Pick<api.InspectionsAnswer, 'inspections' | 'inspections_v2'>) =>
+  holder.inspections ?? holder.inspections_v2;
+
 /** Without a `file`, it is about the one that a buyer would get now. Nothing can be signed before rules version 5. */
 export const loadInspections = async (asset: string, file?: string) =>
   hasRules5()
-    ? (await get<api.InspectionsAnswer>(`/v1/assets/${encodeURIComponent(asset)}/inspections`, { file })).inspections
+    ? inspectionsIn(await get<api.InspectionsAnswer>(`/v1/assets/${encodeURIComponent(asset)}/inspections`, { file }))
     : undefined;
 
 function packed({ name, type, empty, kinds, sheet = '', description = '' }: Column): unknown[] {
@@ -50,12 +55,14 @@ function requireFit(values: wire.Fact[]): wire.Fact[] {
 
 /** A very wide file loses its last columns, and those with identifiers go last. */
 function inspectionDetails(result: Inspection, explanations: Explanations): wire.Fact[] {
-  const { version, bytes, skipped_files, repeated_rows, repeated_rows_estimated, columns } = result;
+  const { version, bytes, skipped_files, repeated_rows, repeated_rows_estimated, columns, layout } = result;
+  const form =
+    layout?.hides_tables || layout?.hides_columns || columns.some(({ name }) => name === NOTES_COLUMN) ? 2 : undefined;
   const ranked = [...findingsOf(result), ...columns.filter(({ identifiers }) => !identifiers)];
   for (let most = columns.length; ; most = Math.floor(most * 0.9)) {
     const kept = new Set(ranked.slice(0, most));
     const values = detailValues({
-      ...{ version, bytes, skipped_files, repeated_rows, repeated_rows_estimated, explanations },
+      ...{ version, bytes, skipped_files, repeated_rows, repeated_rows_estimated, explanations, layout, form },
       sheets: result.sheets
         ?.filter(({ name }) => [...kept].some(({ sheet = '' }) => sheet === name))
         .map(({ name, rows }) => [name, rows]),
@@ -80,7 +87,11 @@ export function inspectionOperation(
     name,
     value: String(value),
   }));
-  const values = [...counts, ...inspectionDetails(result, office ? {} : explanations)];
+  const listed = withHiddenNames(result, result.layout);
+  const values = [
+    ...counts,
+    ...inspectionDetails(listed, office ? {} : movedExplanations(explanations, columns, listed.columns)),
+  ];
   return {
     make_statement: { form: 'data-inspection', subject: `asset/${asset}`, values, negative: office?.contradicts },
   };

@@ -1,5 +1,6 @@
 // What buyers read about a dataset: its description, keywords, period and fields.
 import type { wire } from '@sanquan/client';
+import { watch } from 'vue';
 import { status, t } from '../../frame';
 import { fieldKeyword } from '../assets/field-keywords';
 import type { Answers, Field } from '../forms/form';
@@ -96,13 +97,20 @@ export function makeSuggester(chosen: ChosenFile) {
       answers[`suggested-${name}`] = value;
     }
   }
-  return async (file: File, answers: Answers) => {
-    fill(answers, {
-      title: file.name.replace(/\.\w+$/, ''),
-      identifier: file.name,
-      media_type: file.type || 'application/octet-stream',
-      fields: '',
-    });
-    fill(answers, { fields: fieldsIn(await chosen.finished().catch(() => undefined)) });
+  let stop: (() => void) | undefined;
+  return (file: File, answers: Answers) => {
+    const number = `data-${crypto.getRandomValues(new Uint32Array(1))[0]}`;
+    // A file of personal data may be named after a person, so declaring it takes those suggestions back.
+    function suggestions(): Answers {
+      const isPersonal = answers.source_class === 'PERSONAL_DATA';
+      return {
+        title: isPersonal ? number : file.name.replace(/\.\w+$/, ''),
+        identifier: isPersonal ? number : file.name,
+        media_type: file.type || 'application/octet-stream',
+        fields: chosen.hidesColumns(answers) ? '' : fieldsIn(chosen.result),
+      };
+    }
+    stop?.();
+    stop = watch(suggestions, (values) => fill(answers, values), { immediate: true });
   };
 }

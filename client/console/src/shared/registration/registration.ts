@@ -32,7 +32,10 @@ export const makeChosenFile = () =>
 
 /** The statements follow in a second transaction. What would not fit into them must be said before the registration. */
 export async function prepareRegistration(chosen: ChosenFile, answers: Answers): Promise<void> {
-  if (!chosen.result) answers.fields ||= fieldsIn(await chosen.finished());
+  if (!chosen.result) {
+    const result = await chosen.finished();
+    if (!chosen.hidesColumns(answers)) answers.fields ||= fieldsIn(result);
+  }
   await chosen.requireExplained(answers);
   chosen.operations('', answers);
 }

@@ -2,7 +2,7 @@
 import type { api } from '@sanquan/client';
 
 /** That of client/inspect/inspection.h. Only results of one version can contradict each other. */
-export const INSPECTOR_VERSION = 1;
+export const INSPECTOR_VERSION = 2;
 export const KINDS = ['id_number', 'mobile', 'bank_card', 'email'] as const;
 /** It stands for the titles and notes around a table, if they hold identifiers. */
 export const NOTES_COLUMN = '#notes';

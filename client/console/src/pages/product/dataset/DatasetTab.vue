@@ -21,6 +21,7 @@ import FileCheck from './FileCheck.vue';
 import FirstRows from './FirstRows.vue';
 import OpenCard from './OpenCard.vue';
 import ProvidedEditions from './ProvidedEditions.vue';
+import { inspectionsIn } from '../../../shared/inspection/signed';
 
 const { provision } = defineProps<{ provision: Provision }>();
 const isOpen = computed(() => provision.way === 'open');
@@ -32,6 +33,7 @@ const file = computed(() =>
     .filter(Boolean)
     .join(' · '),
 );
+const inspections = computed(() => inspectionsIn(provision));
 </script>
 
 <template>
@@ -70,7 +72,7 @@ const file = computed(() =>
         </dl>
       </section>
       <FirstRows v-if="provision.obtainable && provision.edition_path" :path="provision.edition_path" />
-      <InspectionCard v-if="provision.inspections" :inspections="provision.inspections" is-provided />
+      <InspectionCard v-if="inspections" :inspections="inspections" is-provided />
       <ProvidedEditions
         v-if="provision.obtainable && provision.edition > 1 && (isOpen || provision.grant)"
         :provision="provision"

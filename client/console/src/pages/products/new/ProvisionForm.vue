@@ -66,7 +66,7 @@ const form = (): Form => ({
 
 function takeFile(chosen: File, answers: Answers) {
   [file.value, live.value] = [chosen, answers];
-  void suggest(chosen, answers);
+  suggest(chosen, answers);
 }
 
 function finish({ subject }: { subject: string }, { content }: Answers) {

@@ -37,6 +37,7 @@ import { requireNewIdentifier } from './identifier';
 import { loadChosenShelf, loadDeliveryOperations, type Outlets } from './outlets';
 import RegisteredNotice from './RegisteredNotice.vue';
 import { isForSale, isJoint, saleFields } from './sale-fields';
+import { publicFileName } from '../../../shared/inspection/hidden-names';
 
 const { registrant, outlets } = defineProps<{ registrant: Registrant; outlets: Outlets }>();
 const inspected = makeChosenFile();
@@ -76,7 +77,7 @@ function checkSample(choice: string, answers: Answers = {}) {
 
 async function takeFile(chosen: File, answers: Answers) {
   [file.value, live.value, head.value] = [chosen, answers, []];
-  void suggest(chosen, answers);
+  suggest(chosen, answers);
   const rows = await readHead(chosen);
   if (file.value === chosen) head.value = rows;
 }
@@ -117,7 +118,12 @@ async function finish({ subject, isDraft }: { subject: string; isDraft: boolean 
   if (delivery && file.value)
     leaveHandover(subject, { file: file.value, content, sample: signed.sample ? sample.data : undefined });
   delete kept.sample;
-  const plan = planOf(signed, { content, name, size, date: dateInName(name) });
+  const plan = planOf(signed, {
+    content,
+    name: publicFileName(name, signed.source_class),
+    size,
+    date: dateInName(name),
+  });
   if (plan) await keepPlan(subject, plan);
   go('product', subject);
 }

@@ -13,6 +13,7 @@ import { isPlaceholder } from '../../../shared/sheets/cells';
 import { folded, type Table } from '../../../shared/sheets/columns';
 import { oneOf } from '../../../shared/sheets/values';
 import type { Entry } from './entries';
+import { hasDoubtfulNames } from '../../../shared/inspection/hidden-names';
 
 /** The label in Chinese and in English, and then other headings. */
 export const PROVISION_HEADINGS = {
@@ -149,7 +150,9 @@ async function planOrRefuse(entry: Entry, supplies: Supplies): Promise<ProvidedR
   const file = findFile(terms.file, supplies);
   const { content, result } = await examine(file);
   const parcel = { asset: code, content, file };
-  const inspection = result.inspected ? [inspectionOperation(code, content, result, {})] : [];
+  const inspection = result.inspected
+    ? [inspectionOperation(code, content, { ...result, layout: { hides_columns: hasDoubtfulNames(result) } }, {})]
+    : [];
   if (!asset.content && !asset.certificate)
     refuse(
       '该条目登记时没有文件，请在确权发证后再次提交本表。',
