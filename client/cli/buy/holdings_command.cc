@@ -10,6 +10,7 @@
 #include "client/cli/buy/terminal_buyer.h"
 #include "client/cli/shell/command.h"
 #include "client/cli/shell/record_text.h"
+#include "client/support/answer.h"
 #include "client/support/shell_word.h"
 #include "client/support/visible.h"
 #include "client/trade/buy/follow.h"
