@@ -39,7 +39,7 @@ sanquan_cases(thorough 1
   case_file cheating_seller clock_majority corrected_file cover_sheet early_transaction employee_powers employees_trade guarantees
   host_for_sellers http_standards key_used_twice killed_calls late_address late_audit licence_kinds lying_seller market_year
   member_keeps_its_key member_mirror mirror_limits mirror_upgrade missing_protections node_down notation notices old_vote_key
-  open_business open_trades_upgrade overdue_complaints policy printed_examples quorum_margin read_only refused_pin_is_remembered
+  open_business open_trades_upgrade overdue_complaints policy printed_examples private_words quorum_margin read_only refused_pin_is_remembered
   regions reloading renewal rest_calls restored_while_following sealed_cheating_buyer sealed_cheating_seller sealed_empty_file
   provide_in_rounds provide_inventory
   renamed_and_recovered sealed_trade second_address sell sell_many sell_table sell_variations serve_changed_files serve_faulty_store
