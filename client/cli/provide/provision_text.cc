@@ -174,6 +174,14 @@ std::string provisions_report(Context& context, const trade::SellingParty& party
         advice.insert(unpublished_file_advice(context, as, sale));
         const auto address = addresses.find(sale.file.asset);
         const bool has_address = address != addresses.end() && !address->second.empty();
+        if (has_address && address->second.find("/v1/open/") != std::string::npos) {
+            advice.insert(context.say(
+                "No portal is known, so this is the delivery service's own address, whose "
+                "certificate curl and browsers do not trust. For an address that works on this "
+                "machine, start sanquan console and run this again.\n",
+                "尚无可用的门户，以上是交付服务自身的地址，其证书不受 curl 和浏览器信任。"
+                "如需本机可用的地址，请启动 sanquan console 后重新执行本命令。\n"));
+        }
         if (sales.size() <= kProvisionsNamedMax || (has_address && text.empty())) {
             text += context.say(
                 "{0}: {1}\n", "{0}：{1}\n",
