@@ -116,9 +116,9 @@ void PeriodLog::enter(const wire::EditionRecord& edition) {
         place_by_date(edition);
     }
     const TimeMs moment = edition_moment(overlay_, edition);
-    const bool is_doubtful = context_.has(Change::kDatesAndWeeks) &&
-                             (edition.status() == wire::EDITION_STOPPED ||
-                              is_trivial_content(context_, edition.content()));
+    const bool is_doubtful =
+        context_.has(Change::kDatesAndWeeks) && (edition.status() == wire::EDITION_STOPPED ||
+                                                 is_trivial_content(context_, edition.content()));
     const auto fill = [&](wire::PeriodEntry& entry) {
         fill_period(overlay_, edition, entry);
         entry.set_doubtful(entry.doubtful() || is_doubtful);

@@ -231,10 +231,10 @@ Spans stopped_spans(const ReadView& view, const Context& context, std::string_vi
 
 Spans undeliverable_spans(const ReadView& view, const Context& context,
                           const wire::GrantRecord& licence) {
-    return stops_of_servers(view, context, licence,
-                            [](const ReadView& state, const Context& /*context*/,
-                               std::string_view code,
-                               std::string_view seller) { return marked_spans(state, code, seller); });
+    return stops_of_servers(
+        view, context, licence,
+        [](const ReadView& state, const Context& /*context*/, std::string_view code,
+           std::string_view seller) { return marked_spans(state, code, seller); });
 }
 
 bool only_awaits_its_file(const ReadView& view, const Context& context, std::string_view id) {

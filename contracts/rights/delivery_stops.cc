@@ -73,7 +73,8 @@ Spans stops_of_hosting(const ReadView& view, TimeMs now, std::string_view code,
 
 Spans marked_spans(const ReadView& view, std::string_view code, std::string_view seller) {
     Spans spans = spans_of(view, keys::past_marks(code, seller));
-    if (const auto mark = peek<wire::UndeliverableRecord>(view, keys::undeliverable(code, seller))) {
+    if (const auto mark =
+            peek<wire::UndeliverableRecord>(view, keys::undeliverable(code, seller))) {
         spans.push_back({mark->since_ms(), kUntilDecided});
     }
     return spans;

@@ -97,7 +97,7 @@ def publish_and_serve(bin_dir: str) -> None:
         series, service = Series(trade), trade.serve("--address", f"127.0.0.1:{free_ports(1)[0]}")
         trade.run(BUYER, "buy", series.listing, "-o", "first.csv")
         # This one will be stopped. It has a period of its own, because further files for that period wait for the office.
-        second, third = series.publish("day 2\n", "--date", "2024-03-04"), series.publish("day 3\n")
+        second, third = series.publish("day 2\n", "--date", "2026-12-10"), series.publish("day 3\n")
         again = series.publish("day 3\n")
         expect(f"a repeat adds nothing: {again}", (again["outcome"], again["edition"]["number"]) == ("repeated", 3))
         expect("each edition arrives", [series.fetch(number) for number in (1, 2, 3)] == ["day 1\n", "day 2\n", "day 3\n"])

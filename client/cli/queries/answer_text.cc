@@ -47,7 +47,7 @@ constexpr auto kListColumns = std::to_array<ListColumn>({
     {"deposits", "", "status", "status", "状态"},
     {"deposits", "", "drawn", "paid", "已付"},
     {"deposits", "", "rest", "left", "余额"},
-    {"deposits", "", "term_ends_ms", "complain until", "投诉截止"},
+    {"deposits", "", "term_ends_ms", "term ends", "期满时间"},
     {"holders", "", "holder", "holder", "持有方"},
     {"holders", "", "role", "as", "身份"},
     {"holders", "", "since_ms", "since", "起始时间"},

@@ -105,6 +105,26 @@ std::string holding_lines(const Context& context, const api::HoldingRecord& hold
     return lines;
 }
 
+std::string week_lines(const Context& context, const api::OrderAccount& account) {
+    std::string lines = context.say(
+        "It runs from {0} until {1}, and includes editions by their dates. The buyer has {2} to "
+        "check each.\n",
+        "订阅期为 {0} 至 {1}，按数据日期确定所含版次；每一版次的查验时间为 {2}。\n",
+        time_text({account.from_ms()}, context.zone), time_text({account.until_ms()}, context.zone),
+        duration_text(account.week_ms(), context.chinese));
+    if (account.has_record_by_ms()) {
+        lines +=
+            context.say("The last edition must be published by {0}.\n", "末期须在 {0} 前发布。\n",
+                        time_text({account.record_by_ms()}, context.zone));
+    }
+    if (account.has_downloads_until_ms()) {
+        lines += context.say("As things stand, the buyer can download and complain until {0}.\n",
+                             "按目前情况，买方可在 {0} 前下载和投诉。\n",
+                             time_text({account.downloads_until_ms()}, context.zone));
+    }
+    return lines;
+}
+
 std::string account_lines(const Context& context, const api::OrderAccount& account) {
     const auto sum = [&](const api::Money& money) {
         return value_text(context, "price", money.json());
@@ -117,7 +137,9 @@ std::string account_lines(const Context& context, const api::OrderAccount& accou
             sum(account.price()), sum(account.paid_out()), sum(account.returned()),
             sum(account.held()), sum(account.earned()));
     }
-    if (account.has_until_ms()) {
+    if (account.has_week_ms()) {
+        lines += week_lines(context, account);
+    } else if (account.has_until_ms()) {
         lines += context.say("It includes the editions that appear from {0} until {1}.\n",
                              "本订单包含 {0} 至 {1} 发布的版次。\n",
                              time_text({account.from_ms()}, context.zone),
@@ -129,9 +151,11 @@ std::string account_lines(const Context& context, const api::OrderAccount& accou
                              account.periods_obtained(), account.periods_missed());
     }
     if (const std::string back = account.returning().amount(); !back.empty() && back != "0") {
-        lines += context.say("For what was missed, {0} goes back at the end without a complaint.\n",
-                             "缺失部分的价款 {0} 将于期满时退还，无须投诉。\n",
-                             sum(account.returning()));
+        lines += context.say(
+            "For what was missed, {0} goes back at the end without a complaint, unless it still "
+            "comes.\n",
+            "缺失部分的价款 {0} 将于期满后退还，无须投诉；按期补发的除外。\n",
+            sum(account.returning()));
     }
     if (account.vat().not_included()) {
         lines +=

@@ -36,22 +36,25 @@ DatedPlan::DatedPlan(const ReadView& view, const Context& context, const wire::O
     }
     stops_ = stopped_spans(view, context, order.usage_grant(),
                            *peek_existing<tables::Grant>(view, order.usage_grant()));
-    // An order of earlier rules ends by the time of upload, so its renewal begins like a first order and leaves no gap.
-    const bool continues = !place->renews().empty() && follows_dates(view, place->renews());
     new_from_ms_ = place->renews().empty() ? std::min(dated.value + 1, placed_ms_) : 0;
     dates_ = {account_->from_ms(), account_->until_ms()};
-    const wire::Calendar& calendar = account_->calendar();
-    if (!has_periods(calendar)) {
-        dates_.from = continues ? dates_.from : std::min(dates_.from, dated.value);
-        return;
+    const std::uint64_t lag_max = kLaggingWeeksMax * account_->week_ms();
+    Span first{dated.value, dated.value};
+    if (const wire::Calendar& calendar = account_->calendar(); has_periods(calendar)) {
+        const Span owed = owed_dates(*account_);
+        dates_ = {std::min(dates_.from, owed.from), std::max(dates_.until, owed.until)};
+        const std::uint64_t period = period_at(calendar, dated);
+        first = {period_begin(calendar, period).value, period_begin(calendar, period + 1).value};
+        const std::uint64_t actual = period_begin(calendar, period_at(calendar, recorded)).value;
+        lag_ms_ = std::min(actual - std::min(actual, first.until), lag_max);
     }
-    const Span owed = owed_dates(*account_);
-    const std::uint64_t first = period_begin(calendar, account_->first_period()).value;
-    dates_ = {std::min({dates_.from, owed.from, continues ? owed.from : first}),
-              std::max(dates_.until, owed.until)};
-    const std::uint64_t usual = period_begin(calendar, period_at(calendar, dated) + 1).value;
-    const std::uint64_t actual = period_begin(calendar, period_at(calendar, recorded)).value;
-    lag_ms_ = std::min(actual - std::min(actual, usual), kLaggingWeeksMax * account_->week_ms());
+    // The dates since the delivered edition leave no gap, unless they are so many that they make an archive. An order of
+    // earlier rules ends by the time of upload, so its renewal needs them too.
+    if (place->renews().empty() || !follows_dates(view, place->renews())) {
+        archive_ = {first.until + (account_->until_ms() - account_->from_ms()),
+                    dates_.from - std::min(dates_.from, lag_max)};
+        dates_.from = std::min(dates_.from, first.from);
+    }
 }
 
 std::uint64_t DatedPlan::plain_deadline(const ReadView& view, TimeMs dated) const {
@@ -78,16 +81,18 @@ bool DatedPlan::includes(const ReadView& view, const wire::EditionRecord& editio
     }
     const wire::EditionRecord original = original_of(view, edition);
     const TimeMs dated = edition_moment(view, original);
+    const auto is_in = [&](Span dates) {
+        return dates.from <= dated.value && dated.value < dates.until;
+    };
     const bool is_in_periods =
-        dates_.from <= dated.value && dated.value < dates_.until &&
+        is_in(dates_) && !is_in(archive_) &&
         (dated.value >= new_from_ms_ || !precedes_order(original.published_ms()));
     // A forecast that was out at the order belongs to the history too.
     const std::uint64_t rank = std::min(dated.value, original.recorded_ms());
     const bool is_in_history =
         history_ms_ != 0 && rank <= placed_ms_ && placed_ms_ - rank <= history_ms_;
-    return (is_in_periods || is_in_history) &&
-           (original.recorded_ms() < account_->until_ms() ||
-            original.recorded_ms() < deadline(view, dated));
+    return (is_in_periods || is_in_history) && (original.recorded_ms() < account_->until_ms() ||
+                                                original.recorded_ms() < deadline(view, dated));
 }
 
 }  // namespace sanquan::contracts

@@ -37,6 +37,7 @@ class DatedPlan {
     // What was out at the order and is dated before this belongs to the history, even in the first period.
     std::uint64_t new_from_ms_ = 0;
     Span dates_;
+    Span archive_;  // is left out of them
     Spans stops_;
 };
 

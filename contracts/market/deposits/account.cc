@@ -289,7 +289,7 @@ PeriodTally tally_by_weeks(const ReadView& view, const Context& context,
 }
 
 Reckoning reckon_seen(const ReadView& view, const Context& context, const wire::OrderRecord& order,
-                 TimeMs before, TimeMs seen_by) {
+                      TimeMs before, TimeMs seen_by) {
     const auto account = find_account(view, order.id());
     const wire::Calendar& calendar = account->calendar();
     const Span paid = dates_paid_for(*account);

@@ -457,7 +457,8 @@ DepositFate deposit_fate(const ReadView& view, const Context& context,
     // A stop may never end, and the price of the missed periods must not wait for that.
     if (ends.value == kUntilDecided && has_span(view, order.id())) {
         const TimeMs plain{licence_of_deposit(view, order)->valid_until_ms()};
-        return {0, follows_dates(view, order.id()) ? after_last_week(view, context, order, plain) : plain};
+        return {0, follows_dates(view, order.id()) ? after_last_week(view, context, order, plain)
+                                                   : plain};
     }
     if (ends.value == kUntilDecided && context.has(Change::kOrdersHaveAccounts) &&
         licence_of_deposit(view, order)->revoked_ms() != 0 && find_account(view, order.id())) {

@@ -131,8 +131,8 @@ std::uint64_t owed_periods_end(const ReadView& view, const Context& context,
             const DatedPlan plan(view, context, order);
             const TimeMs dated = period_begin(calendar, next - 1);
             const std::uint64_t deadline = plan.deadline(view, dated);
-            return std::max(end,
-                            deadline == kUntilDecided ? plan.plain_deadline(view, dated) : deadline);
+            return std::max(
+                end, deadline == kUntilDecided ? plan.plain_deadline(view, dated) : deadline);
         }
     }
     return end;

@@ -31,7 +31,8 @@ std::uint64_t owed_periods_end(const ReadView& view, const Context& context,
 
 // Without periods, an edition stands for the time until the next one appears.
 struct OwedTime {
-    Spans unearned;  // the time of editions that are trivial or barred, or whose week has not ended by `seen_by`
+    Spans
+        unearned;  // the time of editions that are trivial or barred, or whose week has not ended by `seen_by`
     std::uint64_t awaited_ms = 0;
 };
 OwedTime owed_time(const ReadView& view, const Context& context, const wire::OrderRecord& order,

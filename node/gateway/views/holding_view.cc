@@ -95,7 +95,8 @@ std::optional<json::object> holding_json(const ReadView& view, const contracts::
     std::uint64_t downloads_end = 0;
     for (const contracts::HeldLicence& licence : holding.licences) {
         json::object held = held_licence_json(view, licence);
-        if (const std::uint64_t end = contracts::late_downloads_end(view, now, licence.order); end != 0) {
+        if (const std::uint64_t end = contracts::late_downloads_end(view, now, licence.order);
+            end != 0) {
             held["downloads_until_ms"] = std::to_string(end);
             downloads_end = std::max(downloads_end, end);
         }

@@ -5,6 +5,7 @@
 
 #include "contracts/access/access.h"
 #include "contracts/core/records.h"
+#include "contracts/core/rules.h"
 #include "contracts/market/orders/holding.h"
 #include "contracts/money/meter_records.h"
 #include "contracts/policy/provision.h"
@@ -32,16 +33,28 @@ bool offers_file(const StateSnapshot& state, const contracts::BlockContext& bloc
            contracts::decide_listed_file(*state.view, block, listing.terms()) == Code::kOk;
 }
 
+// A subscription's last period may be published during the next one, and then has its week.
+std::uint64_t late_downloads_ms(const ReadView& view, const contracts::Context& now,
+                                const std::string& code) {
+    if (!now.has(contracts::Change::kDatesAndWeeks) || !contracts::is_live_data(view, code)) {
+        return 0;
+    }
+    return 2 * (contracts::series_of(view, code)->period_ms() +
+                contracts::parameter(view, now, contracts::Parameter::kSubscriptionWeekMs));
+}
+
 // A former seller is left out, because it never had the later editions.
-bool owes_sold_files(const ReadView& view, TimeMs now, const std::string& seller,
+bool owes_sold_files(const ReadView& view, const contracts::Context& now, const std::string& seller,
                      const std::string& code,
                      std::span<const Shared<wire::ListingRecord>> listings) {
     const auto grants = contracts::peek<wire::GrantIndexRecord>(view, keys::grants(code));
     const auto sells_files = [&](const auto& listing) {
         return !contracts::find_call_offer(view, listing->id());
     };
+    const std::uint64_t since =
+        now.time.value - std::min(now.time.value, late_downloads_ms(view, now, code));
     return grants &&
-           (std::max(grants->usage_until_ms(), grants->sold_until_ms()) > now.value ||
+           (std::max(grants->usage_until_ms(), grants->sold_until_ms()) > since ||
             grants->open_deliveries() != 0) &&
            (listings.empty() || std::ranges::any_of(listings, sells_files)) &&
            (contracts::share_of(*contracts::peek_asset(view, code), seller) > 0 ||
@@ -95,7 +108,9 @@ json::object served_asset_json(const StateSnapshot& state, const contracts::Bloc
     json::object shown{
         {"asset", code},
         {"listed", is_listed},
-        {"owed", is_listed || owes_sold_files(*state.view, block.time, seller, code, listings) ||
+        {"owed", is_listed ||
+                     owes_sold_files(*state.view, contracts::question_context(block), seller, code,
+                                     listings) ||
                      owes_provided_files(*state.view, block, seller, code)},
         {"sold", grants && (grants->usage_until_ms() != 0 || grants->sold_until_ms() != 0 ||
                             grants->open_deliveries() != 0)}};

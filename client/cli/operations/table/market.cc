@@ -58,7 +58,7 @@ OperationEntry create_listing() {
             {"plan", "plan.name", K::kText, kMay, "Name of the plan, such as month",
              "套餐名称，如 month"},
             {"subscription", "plan.subscription", K::kFlag, kMay,
-             "Include the editions that appear during the term", "包含许可期内发布的版次"},
+             "Include the editions that are dated in the term", "包含数据日期在许可期内的版次"},
             {"history", "plan.history_ms", K::kDuration, kMay,
              "Also include the editions of this time before the order, such as 90d",
              "另含下单前该时段内的版次，如 90d"},
