@@ -13,6 +13,7 @@
 #include "contracts/money/deposit_records.h"
 #include "contracts/money/vat.h"
 #include "ledger/codec/json_format.h"
+#include "ledger/model/state_keys.h"
 
 namespace sanquan::node {
 namespace {
