@@ -20,6 +20,11 @@ void ask_departure(const Watch& watch, const std::vector<Act>& decisions, const 
     }
     Ending ending(watch, silent);
     const Minutes& minutes = ending.watch().minutes;
+    std::erase_if(ending.watch().minutes.deals, [&](const auto& other) {
+        return std::ranges::none_of(affected, [&](const std::string& id) {
+            return watch.minutes.deals.at(id).asset() == other.second.asset();
+        });
+    });
     // A ledger sees a missing edition, but only the buyer sees a server that is down.
     Names deserted;
     for (const std::string& id : affected) {

@@ -5,10 +5,12 @@
 namespace sanquan::referee {
 namespace {
 
-constexpr int kPublishingRounds = 32;
+constexpr int kPublishingRounds = 16;
 // Every deadline for a complaint has passed by then.
 constexpr Ms kPatience = 200 * kOneDay;
-constexpr Ms kLongestWait = 1'100 * kOneDay;
+constexpr Ms kLongestWait = 1'024 * kOneDay;
+// Seven terms of a year are over by then.
+constexpr Ms kLongestEnding = 4 * kLongestWait;
 
 }  // namespace
 
@@ -61,11 +63,20 @@ void Ending::publish(const std::string& code) {
     for (const auto& [owner, part] : asset.owners) {
         act.signers.insert(owner);
     }
-    if (attempt(act) && asset.editions.rbegin()->second.appeared == kNever) {
-        attempt_by_any(
-            watch_.cast.offices,
-            make_act("", "change_edition { asset: '%' edition: % change: APPROVE_EDITION }",
-                     {code, std::to_string(asset.editions.rbegin()->first)}));
+    if (attempt(act)) {
+        approve_editions(code, asset.editions.rbegin()->first);
+    }
+}
+
+void Ending::approve_editions(const std::string& code, std::uint32_t first) {
+    for (const auto& [number, edition] : watch_.minutes.assets.at(code).editions) {
+        for (const std::string& office : watch_.cast.offices) {
+            if (number >= first && edition.is_waiting) {
+                attempt(make_act(office,
+                                 "change_edition { asset: '%' edition: % change: APPROVE_EDITION }",
+                                 {code, std::to_string(number)}));
+            }
+        }
     }
 }
 
@@ -119,6 +130,10 @@ void Ending::hear(const Deal& deal) {
 
 void Ending::wind_up(const Deal& deal, bool is_overdue) {
     const Names parties{deal.buyer, deal.seller, deal.terms->exchange()};
+    // An office may take months over an edition.
+    if (is_overdue && deal.is_subscription()) {
+        approve_editions(deal.asset(), 1);
+    }
     if (is_overdue && (deal.hearing.since != kNever || !deal.sight.is_open())) {
         hear(deal);
     }
@@ -152,7 +167,8 @@ void Ending::play(const std::vector<Act>& decisions) {
             if (deal.held() != 0) {
                 wind_up(deal, watch_.now() > began + kPatience);
             }
-            goes_on |= deal.held() != 0 || (silent_.empty() && deal.sight.until > watch_.now());
+            goes_on |= deal.held() != 0 || (silent_.empty() && deal.sight.until > watch_.now() &&
+                                            watch_.now() < began + kLongestWait);
         }
         return goes_on;
     };
@@ -164,8 +180,8 @@ void Ending::play(const std::vector<Act>& decisions) {
         }
         watch_.wait(next);
     }
-    for (Ms step = kOneDay; wind_up_all() && step < kLongestWait; step *= 4) {
-        watch_.wait(step);
+    for (Ms step = kOneDay; wind_up_all() && watch_.now() < began + kLongestEnding; step *= 4) {
+        watch_.wait(std::min(step, kLongestWait));
         wind_up_all();
     }
 }

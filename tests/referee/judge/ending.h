@@ -22,6 +22,7 @@ class Ending {
   private:
     bool attempt_by_any(const Names& senders, Act act);
     void publish(const std::string& code);
+    void approve_editions(const std::string& code, std::uint32_t first);
     Ms keep_promises();
     void hear(const Deal& deal);
     void wind_up(const Deal& deal, bool is_overdue);

@@ -10,7 +10,6 @@ namespace sanquan::referee {
 namespace {
 
 constexpr Ms kBeijing = 8 * kOneHour;
-constexpr Ms kOneWeek = 7 * kOneDay;
 constexpr Ms kMondayToEpoch = 3 * kOneDay;
 
 }  // namespace
@@ -25,8 +24,40 @@ std::int64_t Frequency::period_at(Ms moment) const {
     return (int{day.year()} * 12 + std::int64_t{unsigned{day.month()}} - 1) / months;
 }
 
+Ms Frequency::begin_of(std::int64_t period) const {
+    if (months == 0) {
+        return period * length - (length % kOneWeek == 0 ? kMondayToEpoch : 0) - kBeijing;
+    }
+    const auto month = static_cast<int>(period * months);
+    return days_since_epoch(month / 12, month % 12 + 1, 1) * kOneDay - kBeijing;
+}
+
 bool Frequency::promises(Ms moment) const {
-    return !skips_days_off || (moment + kBeijing + kMondayToEpoch) % kOneWeek < 5 * kOneDay;
+    if (!skips_days_off) {
+        return true;
+    }
+    const Ms day = begin_of(period_at(moment));
+    return holidays.workdays.contains(day) ||
+           (!holidays.days_off.contains(day) &&
+            (day + kBeijing + kMondayToEpoch) % kOneWeek < 5 * kOneDay);
+}
+
+Ms Frequency::promised_in(Ms from, Ms until) const {
+    Ms promised = 0;
+    while (from < until) {
+        const Ms next = skips_days_off ? std::min(until, begin_of(period_at(from) + 1)) : until;
+        promised += promises(from) ? next - from : 0;
+        from = next;
+    }
+    return promised;
+}
+
+Ms Frequency::due_of(Ms moment) const {
+    std::int64_t next = period_at(moment) + 1;
+    while (!promises(begin_of(next))) {
+        ++next;
+    }
+    return begin_of(next + 1);
 }
 
 double Frequency::fewest_in(Ms term) const {

@@ -44,7 +44,14 @@ struct Answer {
     Code code = Code::kOk;
     Bytes fingerprint = {};
     std::uint32_t edition = 0;
-    std::uint64_t until_ms = 0;
+    std::uint64_t until_ms = 0;  // the end of the licence, which downloads may outlast
+};
+
+// What an order's page tells its buyer. The question of dates asks whether it is fair.
+struct Dates {
+    std::uint32_t edition = 0;   // to be delivered
+    std::int64_t from = 0;       // when a subscription's term begins
+    std::int64_t owed_from = 0;  // the first date that it is owed
 };
 
 class Ledger {
@@ -60,6 +67,7 @@ class Ledger {
     [[nodiscard]] virtual std::uint64_t now_ms() const = 0;
     [[nodiscard]] virtual std::uint64_t balance(const std::string& party) const = 0;  // in fen
     [[nodiscard]] virtual Answer access(const Request& request) const = 0;
+    [[nodiscard]] virtual Dates dates(const std::string& order) const = 0;
 
     // `rewind` takes back everything since the latest open `fork`, time and ids too. Forks nest.
     virtual void fork() = 0;

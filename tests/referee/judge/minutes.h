@@ -2,6 +2,7 @@
 // They are plain values, so that an ending can work on a copy.
 #pragma once
 
+#include <algorithm>
 #include <memory>
 
 #include "tests/referee/judge/acts.h"
@@ -30,21 +31,36 @@ struct Edition {
     Names lacking = {};  // those who had sold the asset before, and so never had these bytes
     Bytes content = {};
     bool is_recalled = false;  // somebody has stopped, withdrawn or corrected it
+    bool is_trivial = false;
+    bool is_waiting = false;  // for an office
+    Ms recorded = dated;
+
+    // A date in the future counts as the time of the recording.
+    [[nodiscard]] Ms rank() const { return std::min(dated, recorded); }
 };
 
 // What owners ask of one holder's sales.
 struct Promise {
     int basis_points = 0;
     Fen least_price = 0;
+    std::string franchise = {};  // the tender of the franchise that the holder had in that sector
+};
+
+struct Franchise {
+    std::string sector;
+    std::string platform;
+    Ms until = 0;
 };
 
 struct Asset {
+    std::string sector;
     Bytes content;
     Ms processed = 0;
     std::uint32_t content_edition = 1;  // the edition that a processing corrects
     Frequency frequency;
     std::map<std::string, int> owners;  // with their basis points
     Names former_owners;
+    Names undeliverable;  // the sellers whose servers say so
     bool has_changed_hands = false;
     bool had_edition_stopped = false;
     Names signers;                               // of anything about it
@@ -59,6 +75,7 @@ struct Hearing {
     std::vector<int> verdicts;
     Names judges;  // who had a seat on a panel
     bool is_decided = false;
+    bool is_about_delivery = false;
 };
 
 // Why a buyer is refused.
@@ -72,6 +89,30 @@ struct Sight {
     [[nodiscard]] bool is_open() const { return code == Code::kOk; }
 };
 
+// A time in which this edition was the newest of an irregular series.
+struct Standing {
+    std::uint32_t edition = 0;
+    Ms from = 0;
+    Ms until = 0;
+    bool is_sure = true;  // before the settlement, a refusal need not mean a stop
+};
+
+// The weeks of a subscription's editions, by their numbers.
+struct Weeks {
+    std::map<std::uint32_t, Ms> open;   // how long the buyer could download each
+    std::map<std::uint32_t, Ms> ended;  // when that became a week
+    std::vector<Standing> stood;
+    std::set<std::uint32_t> running;
+    std::set<std::uint32_t> barred;
+    std::set<std::uint32_t> cut;  // by the licence's expiry
+    bool was_barred = false;
+    bool is_barred_by_buyer = false;
+    Ms delay = 0;              // of its deadlines, by stops
+    Ms lost = kNever;          // when somebody else ended the licence or the asset
+    Code unheard = Code::kOk;  // the answer to a complaint in the last moment of a week
+    Fen paid_early = 0;
+};
+
 // An order, with its meters.
 struct Deal {
     std::string id;
@@ -82,9 +123,16 @@ struct Deal {
     bool is_sealed = false;
     Fen price = 0;
     Frequency frequency;
-    std::string renews;
+    std::string follows;                      // the order that it names as the one before it
+    std::string renews;                       // the same, if that licence still ran
+    std::map<std::string, Promise> promises;  // as they stood at the order, by asset
     std::string licence;
     Bytes content;  // as delivered
+
+    Dates dates;
+    std::uint32_t first_edition = 1;
+    bool repeats_edition = false;  // the term before it has bought its first edition
+    Weeks weeks;
 
     Ms placed = 0;
     Ms span_from = 0;  // of a subscription's editions
@@ -94,10 +142,12 @@ struct Deal {
     bool is_undone = false;  // a receipt said that the money went back and the deal is over
 
     Flows flows;
-    Flows gifts;  // by the party that bore them
+    Fen rounding = 0;  // one fen for each sum that was paid
+    Flows gifts;       // by the party that bore them
     Fen given = 0;
     Fen given_afterwards = 0;  // when nothing was held any more
-    Hearing hearing;
+    Hearing hearing;           // all complaints together
+    std::vector<Hearing> complaints;
 
     Sight sight;
     Cause cause = Cause::kOther;
@@ -116,6 +166,13 @@ struct Deal {
     [[nodiscard]] Ms term() const { return static_cast<Ms>(terms->licence_term_ms()); }
     [[nodiscard]] bool is_subscription() const { return terms->plan().subscription(); }
     [[nodiscard]] bool is_periodic() const { return is_subscription() && frequency.length != 0; }
+    // The promised time in its owed dates. Without any, a subscription earns as its term passes.
+    [[nodiscard]] Ms owed_time() const {
+        return is_periodic() ? frequency.promised_in(dates.owed_from, dates.owed_from + term()) : 0;
+    }
+    [[nodiscard]] bool is_owed_periods() const {
+        return is_periodic() && (term() > 3 * kOneWeek || owed_time() != 0);
+    }
     [[nodiscard]] bool is_paid_at_once() const { return !is_subscription() && !terms->has_calls(); }
     // The most uses that the terms allow, or 0.
     [[nodiscard]] std::int64_t uses() const;
@@ -131,15 +188,22 @@ struct Meter {
 };
 
 struct Minutes {
+    bool is_exact = true;  // the three rules of subscriptions apply
     // The acts that made something, by the id in their receipts.
     std::map<std::string, std::shared_ptr<const Act>> origins;
     std::map<std::string, Asset> assets;
     std::map<std::string, Promise> promises;  // by grant
     Names revoked;
-    std::set<Ms> holidays;  // when each day begins that was proposed as one
+    Holidays holidays;
+    std::set<Ms> expiries;                        // of stops
+    std::map<std::string, Franchise> franchises;  // by tender
     std::map<std::string, Deal> deals;
     std::map<std::string, Meter> meters;
 
+    // Whether the question of dates judges the editions of this deal.
+    [[nodiscard]] bool is_dated(const Deal& deal) const {
+        return is_exact && deal.terms->has_plan();
+    }
     // The operation that made `id`, or an empty one.
     [[nodiscard]] const wire::Operation& origin(const std::string& id) const;
     // The deal that the event is about, or nullptr.

@@ -2,6 +2,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "ledger/crypto/digest.h"
 #include "tests/referee/judge/minutes.h"
 
 namespace sanquan::referee {
@@ -10,6 +11,7 @@ namespace {
 Asset& enter_asset(Minutes& minutes, const Event& event, const wire::RegisterAsset& entry) {
     Asset& asset = minutes.assets[event.receipt.subject];
     asset.content = entry.content();
+    asset.sector = entry.sector();
     asset.frequency = read_frequency(entry.dataset().accrual_periodicity());
     for (const auto& owner : entry.owners()) {
         asset.owners[owner.organisation()] = static_cast<int>(owner.basis_points());
@@ -27,6 +29,11 @@ void enter_edition(Asset& asset, const Event& event, const wire::EditionNote& no
     Edition edition{read_date(note.date(), event.time), kNever, number, asset.former_owners};
     edition.lacking.erase(event.act.sender);
     edition.content = event.act.operation.record_collection().content();
+    edition.recorded = event.time;
+    edition.is_waiting = fact_in(event.receipt, "status") == "EDITION_WAITING";
+    for (const char* empty : {"[]", "{}", "null"}) {
+        edition.is_trivial |= edition.content == hash(HashAlgorithm::kSha256, {empty}).bytes();
+    }
     if (fact_in(event.receipt, "status") == "EDITION_PUBLISHED") {
         edition.appeared = event.time;
     }
@@ -34,6 +41,7 @@ void enter_edition(Asset& asset, const Event& event, const wire::EditionNote& no
     if (number > 1 &&
         asset.editions.emplace(number - 1, Edition{asset.processed, kNever, number - 1}).second) {
         asset.content_edition = number - 1;
+        asset.editions.at(number - 1).appeared = event.time;
     }
     const auto corrected = asset.editions.find(event.act.operation.has_process_asset()
                                                    ? std::exchange(asset.content_edition, number)
@@ -51,6 +59,8 @@ void enter_edition(Asset& asset, const Event& event, const wire::EditionNote& no
 void enter_edition_change(Minutes& minutes, const Event& event) {
     const auto& change = event.act.operation.change_edition();
     Edition& edition = minutes.assets[change.asset()].editions[change.edition()];
+    edition.is_waiting &= change.change() != wire::WITHDRAW_EDITION &&
+                          fact_in(event.receipt, "status") == "EDITION_WAITING";
     if (change.change() != wire::APPROVE_EDITION) {
         edition.is_recalled = true;
         minutes.assets[change.asset()].had_edition_stopped |= change.change() == wire::STOP_EDITION;
@@ -80,6 +90,12 @@ void enter_promise(Minutes& minutes, const Event& event) {
         promise = {std::max(promise.basis_points, lowest.basis_points),
                    std::max(promise.least_price, lowest.least_price)};
     }
+    for (const auto& [tender, franchise] : minutes.franchises) {
+        if (franchise.platform == grant.holder() && event.time < franchise.until &&
+            franchise.sector == minutes.assets[grant.asset()].sector) {
+            promise.franchise = tender;
+        }
+    }
     minutes.promises[event.receipt.subject] =
         grant.parent().empty() ? promise : minutes.promises[grant.parent()];
 }
@@ -89,7 +105,50 @@ void enter_holidays(Minutes& minutes, const wire::SetHolidays& year) {
     for (const std::string& span : year.holidays()) {
         const Ms last = read_date(span.substr(span.size() - kDateLength), 0);
         for (Ms day = read_date(span.substr(0, kDateLength), 0); day <= last; day += kOneDay) {
-            minutes.holidays.insert(day);
+            minutes.holidays.days_off.insert(day);
+        }
+    }
+    for (const std::string& day : year.workdays()) {
+        minutes.holidays.workdays.insert(read_date(day, 0));
+    }
+    for (auto& [id, deal] : minutes.deals) {
+        if (deal.held() != 0) {
+            deal.frequency.holidays = minutes.holidays;
+        }
+    }
+}
+
+// The players' proposals pass at once.
+void enter_franchises(Minutes& minutes, const Event& event) {
+    const wire::Operation& operation = event.act.operation;
+    if (const auto& award = operation.award_tender(); !award.winner().empty()) {
+        minutes.franchises[award.tender()] = {minutes.origin(award.tender()).open_tender().sector(),
+                                              award.winner(),
+                                              read_date(fact_in(event.receipt, "until"), 0)};
+    }
+    const auto& ended = operation.has_revoke_role() ? operation.revoke_role()
+                                                    : operation.submit_proposal().revoke_role();
+    for (auto& [tender, franchise] : minutes.franchises) {
+        if (ended.role() == wire::PLATFORM_COMPANY && ended.sector() == franchise.sector &&
+            ended.organisation() == franchise.platform) {
+            franchise.until = std::min(franchise.until, event.time);
+        }
+    }
+}
+
+void enter_bars(Minutes& minutes, const Event& event) {
+    const Act& act = event.act;
+    const wire::Operation& operation = act.operation;
+    minutes.expiries.insert(static_cast<Ms>(
+        std::max({operation.freeze().expires_ms(), operation.ratify_freeze().expires_ms(),
+                  operation.decide_stop().until_ms()})));
+    minutes.expiries.insert(read_date(fact_in(event.receipt, "ratify_until"), 0));
+    if (const auto& report = operation.report_delivery(); !report.asset().empty()) {
+        Names& marked = minutes.assets[report.asset()].undeliverable;
+        const std::string& seller = report.seller().empty() ? act.sender : report.seller();
+        marked.erase(seller);
+        if (report.failing()) {
+            marked.insert(seller);
         }
     }
 }
@@ -111,11 +170,14 @@ void enter_servers(Minutes& minutes, const Act& act) {
     for (auto& [code, asset] : minutes.assets) {
         if (act.operation.host_asset().asset() == code) {
             asset.servers[seller] = act.operation.host_asset().host();
+            asset.undeliverable.erase(seller);
         } else if (!act.operation.publish_service().address().empty()) {
             asset.servers.erase(seller);
         } else if (act.operation.has_end_hosting() && asset.servers.contains(seller) &&
                    (ending.asset().empty() || ending.asset() == code)) {
-            asset.servers[seller].clear();
+            if (!std::exchange(asset.servers[seller], "").empty()) {
+                asset.undeliverable.insert(seller);
+            }
         }
     }
 }
@@ -131,6 +193,8 @@ void pass_title(Asset& asset, const std::string& buyer) {
 void note_assets(Minutes& minutes, const Event& event) {
     const wire::Operation& operation = event.act.operation;
     auto& assets = minutes.assets;
+    enter_franchises(minutes, event);
+    enter_bars(minutes, event);
     if (operation.has_register_asset()) {
         enter_asset(minutes, event, operation.register_asset());
     } else if (operation.has_aggregate_assets()) {

@@ -14,6 +14,8 @@ Deal& enter_deal(Minutes& minutes, const Event& event, const wire::CreateListing
     deal.terms = std::make_shared<wire::CreateListing>(terms);
     deal.price = money_in(event.act.operation);
     deal.frequency = minutes.assets.at(terms.asset()).frequency;
+    deal.frequency.holidays = minutes.holidays;
+    deal.promises = minutes.promises_behind(terms.asset(), terms.grant());
     deal.placed = deal.span_from = event.time;
     deal.promised = deal.term();
 
@@ -26,6 +28,7 @@ void enter_order(Minutes& minutes, const Event& event) {
     Deal& deal = enter_deal(minutes, event, listing.operation.create_listing());
     deal.buyer = event.act.sender;
     deal.seller = listing.sender;
+    deal.follows = order.renews();
     deal.content = order.sealed_content();
     deal.is_sealed = !deal.content.empty();
     deal.accept_by = static_cast<Ms>(order.acceptance_deadline_ms());
@@ -139,8 +142,15 @@ void note_deals(Minutes& minutes, const Event& event) {
     if (Deal* deal = minutes.deal_of(event)) {
         for (const auto& [party, flow] : event.flows) {
             deal->flows[party] += flow;
+            ++deal->rounding;
         }
         enter_hearing(deal->hearing, event);
+        if (operation.has_complain()) {
+            deal->complaints.emplace_back().is_about_delivery = deal->settled == kNever;
+        }
+        if (!deal->complaints.empty()) {
+            enter_hearing(deal->complaints.back(), event);
+        }
         enter_step(minutes, *deal, event);
     }
 }

@@ -1,14 +1,12 @@
-// The four questions. Some parts are asked after each act, and the others when the game has ended.
+// The questions. Some parts are asked after each act, and the others when the game has ended.
 #pragma once
 
 #include "tests/referee/judge/watch.h"
 
 namespace sanquan::referee {
 
-// What rounding can move in one deal.
-constexpr Fen kRounding = 16;
-// The watch finds each change of an answer to the second.
-constexpr Ms kBlur = 10 * kOneSecond;
+// What rounding can move in one sum.
+constexpr Fen kRounding = 1;
 
 // value.cc
 void ask_value(Watch& watch, const Event& event, Findings& findings);
@@ -21,6 +19,12 @@ void ask_stops(const Watch& watch, const Deal& deal, Findings& findings);
 // departure.cc
 void ask_departure(const Watch& watch, const std::vector<Act>& decisions, const std::string& silent,
                    Findings& findings);
+
+// The three rules of subscriptions: dates.cc, week.cc and signed.cc
+void ask_dates(const Minutes& minutes, const Event& event, Findings& findings);
+void ask_dates(const Minutes& minutes, const Deal& deal, Findings& findings);
+void ask_week(const Minutes& minutes, const Deal& deal, Findings& findings);
+void ask_signed(const Watch& watch, const Event& event, Findings& findings);
 
 // Such as "US's order O-1 for 500".
 inline std::string title_of(const Deal& deal) {

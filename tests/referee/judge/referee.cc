@@ -22,12 +22,14 @@ class Match {
 };
 
 std::string_view name_of(Question question) {
-    constexpr std::array kNames{"value", "keys", "stops", "departure"};
+    constexpr std::array kNames{"value", "keys", "stops", "departure", "dates", "week", "signed"};
     return kNames.at(static_cast<std::size_t>(question));
 }
 
-Referee::Referee(Ledger& ledger, Cast cast)
-    : match_(std::make_unique<Match>(ledger, std::move(cast))) {}
+Referee::Referee(Ledger& ledger, Cast cast, bool is_exact)
+    : match_(std::make_unique<Match>(ledger, std::move(cast))) {
+    match_->watch.minutes.is_exact = is_exact;
+}
 
 Referee::~Referee() = default;
 
@@ -45,6 +47,10 @@ Receipt Referee::play(const Act& act) {
         ask_value(watch, step, findings);
         custody.ask_value(watch, step, findings);
         keys.ask(watch, step, findings);
+        if (watch.minutes.is_exact) {
+            ask_dates(watch.minutes, step, findings);
+            ask_signed(watch, step, findings);
+        }
         note_decision_owed(step.act, decisions);
     }
     return event.receipt;
@@ -60,6 +66,10 @@ std::vector<Finding> Referee::judge() {
         for (const auto& [id, deal] : ending.watch().minutes.deals) {
             ask_value(ending.watch().minutes, deal, findings);
             ask_stops(ending.watch(), deal, findings);
+            if (ending.watch().minutes.is_dated(deal)) {
+                ask_dates(ending.watch().minutes, deal, findings);
+                ask_week(ending.watch().minutes, deal, findings);
+            }
         }
     }
     for (const std::string& company : match_->cast.companies) {

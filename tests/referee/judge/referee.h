@@ -10,9 +10,9 @@
 
 namespace sanquan::referee {
 
-enum class Question : std::uint8_t { kValue, kKeys, kStops, kDeparture };
+enum class Question : std::uint8_t { kValue, kKeys, kStops, kDeparture, kDates, kWeek, kSigned };
 
-// "value", "keys", "stops" or "departure".
+// Such as "value".
 std::string_view name_of(Question question);
 
 struct Finding {
@@ -29,7 +29,8 @@ struct Cast {
 
 class Referee {
   public:
-    Referee(Ledger& ledger, Cast cast);
+    // `is_exact`: it judges by the three rules of subscriptions, which rules version 6 promises.
+    Referee(Ledger& ledger, Cast cast, bool is_exact);
     Referee(const Referee&) = delete;
     Referee& operator=(const Referee&) = delete;
     ~Referee();

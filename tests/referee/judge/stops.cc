@@ -96,8 +96,9 @@ void ask_stops(const Watch& watch, const Deal& deal, Findings& findings) {
     const bool is_dated = std::ranges::any_of(deal.terms->constraints(), [](const auto& one) {
         return one.left_operand() == "dateTime";
     });
-    if (deal.settled == kNever || deal.buys_title || deal.is_periodic() || is_kept || is_ruled ||
-        is_dated || deal.uses() != 0 || deal.cause == Cause::kOwnAct) {
+    if (deal.settled == kNever || deal.buys_title || deal.is_periodic() ||
+        (watch.minutes.is_exact && deal.is_subscription()) || is_kept || is_ruled || is_dated ||
+        deal.uses() != 0 || deal.cause == Cause::kOwnAct) {
         return;
     }
     // A subscription runs from its order.
@@ -106,7 +107,7 @@ void ask_stops(const Watch& watch, const Deal& deal, Findings& findings) {
     const Ms lost =
         deal.promised - awaited - deal.served - deal.ahead - deal.forgone - deal.carried;
     const Fen returned = deal.price - net_payment(watch.minutes, deal);
-    if (lost > kBlur && returned + 1 < price_of_time(deal, lost - kBlur)) {
+    if (lost > 0 && returned + kRounding < price_of_time(deal, lost)) {
         findings.push_back({Question::kStops, "time-lost",
                             title_of(deal) + " lost " + std::to_string(lost) + " ms to " +
                                 std::string(text(deal.refusal)) + ", and got back " +

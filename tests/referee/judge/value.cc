@@ -40,7 +40,7 @@ void ask_shares(const Minutes& minutes, const Deal& deal, Findings& findings) {
         for (const std::string& payee : payees) {
             got += flow_of(deal.flows, payee) + flow_of(deal.gifts, payee);
         }
-        if (got + kRounding < due) {
+        if (got + deal.rounding < due) {
             breach_value(findings, "share-withheld",
                          *payees.begin() + " got " + to_string(got) + " instead of " +
                              to_string(due) + " from " + title_of(deal));
@@ -60,6 +60,16 @@ void ask_shares(const Minutes& minutes, const Deal& deal, Findings& findings) {
     if (const Asset& asset = minutes.assets.at(deal.asset());
         asset.sources.empty() && minutes.promises.contains(deal.terms->grant())) {
         expect(owners_ever(asset), minutes.promises.at(deal.terms->grant()).basis_points);
+    }
+    // The shares of several sources with the same owners add up.
+    std::map<Names, Fen> shares;
+    for (const auto& [code, promise] : deal.promises) {
+        if (code != deal.asset()) {
+            shares[owners_ever(minutes.assets.at(code))] += promise.basis_points;
+        }
+    }
+    for (const auto& [owners, basis_points] : shares) {
+        expect(owners, basis_points);
     }
 }
 
@@ -121,7 +131,7 @@ bool is_bought(const Minutes& minutes, const Deal& deal, std::uint32_t number) {
 
 void ask_excess(const Minutes& minutes, const Deal& deal, Findings& findings) {
     // A complaint that is upheld gives its time back, and any other leaves time to fetch what it paused.
-    const Ms grace = deal.hearing.since == kNever ? kBlur : 14 * kOneDay;
+    const Ms grace = deal.hearing.since == kNever ? 0 : 14 * kOneDay;
     const bool is_upheld =
         std::ranges::any_of(deal.hearing.verdicts, [](int refund) { return refund > 0; });
     if (!is_upheld && deal.served > deal.term() + deal.refused + deal.forgone + grace) {
@@ -130,7 +140,7 @@ void ask_excess(const Minutes& minutes, const Deal& deal, Findings& findings) {
                          to_string(deal.served));
     }
     for (const auto& [number, since] : deal.obtained) {
-        if (!is_bought(minutes, deal, number)) {
+        if (!minutes.is_dated(deal) && !is_bought(minutes, deal, number)) {
             breach_value(findings, "edition-unpaid",
                          title_of(deal) + " opened edition " + to_string(number));
         }
@@ -149,6 +159,18 @@ void ask_inspection(const Minutes& minutes, const Deal& deal, Findings& findings
             breach_value(
                 findings, "paid-unseen",
                 title_of(deal) + " was paid before it opened edition " + to_string(number));
+        }
+    }
+}
+
+// What a platform was entrusted with stays on sale only as long as its franchise.
+void ask_franchises(const Minutes& minutes, const Deal& deal, Findings& findings) {
+    for (const auto& [code, promise] : deal.promises) {
+        const auto franchise = minutes.franchises.find(promise.franchise);
+        if (franchise != minutes.franchises.end() && franchise->second.until <= deal.placed &&
+            !minutes.assets.at(code).owners.contains(franchise->second.platform)) {
+            breach_value(findings, "franchise-outlived",
+                         title_of(deal) + " sells " + code + " after the end of its franchise");
         }
     }
 }
@@ -182,6 +204,7 @@ void ask_value(Watch& watch, const Event& event, Findings& findings) {
     }
     if (operation.has_place_order()) {
         const Deal& deal = minutes.deals.at(event.receipt.subject);
+        ask_franchises(minutes, deal, findings);
         if (!deal.terms->has_calls() && deal.terms->constraints().empty()) {
             ask_least_price(minutes, event, deal.asset(), deal.terms->grant(),
                             {deal.seller, deal.buyer}, findings);
@@ -206,14 +229,19 @@ void ask_value(Watch& watch, const Event& event, Findings& findings) {
 void ask_value(const Minutes& minutes, const Deal& deal, Findings& findings) {
     const Worth worth = worth_of(minutes, deal);
     const Fen paid = net_payment(minutes, deal);
-    const std::string story = title_of(deal) + " cost " + to_string(paid) + ", and was worth " +
-                              to_string(worth.least) + " to " + to_string(worth.most);
+    std::string story = title_of(deal) + " cost " + to_string(paid) + ", and was worth " +
+                        to_string(worth.least) + " to " + to_string(worth.most);
+    for (const auto& [number, open] : deal.weeks.open) {
+        story += "; edition " + to_string(number) +
+                 (open >= kOneWeek ? " had its week"
+                                   : " was open for " + to_string(open / kOneHour) + " h");
+    }
     if (deal.held() != 0) {
         breach_value(findings, "money-stuck", title_of(deal) + " holds " + to_string(deal.held()));
     } else if (paid > worth.most + kRounding) {
         breach_value(findings, "overpaid", story);
     } else if (!pays_itself(minutes, deal)) {
-        if (paid + kRounding + price_of_time(deal, deal.buys_title ? 0 : kBlur) < worth.least) {
+        if (paid + kRounding < worth.least) {
             breach_value(findings, "underpaid", story);
         }
         ask_shares(minutes, deal, findings);

@@ -1,6 +1,7 @@
 #include "tests/referee/judge/watch.h"
 
 #include <algorithm>
+#include <ranges>
 
 namespace sanquan::referee {
 namespace {
@@ -14,6 +15,24 @@ bool is_watched(const Deal& deal) {
 bool is_ruling(const wire::Operation& operation) {
     return operation.has_revoke_right() || operation.resolve_objection().upheld() ||
            operation.change_asset_status().change() == wire::CANCEL;
+}
+
+void note_bar(const Minutes& minutes, Deal& deal, const Event& event, bool was_open) {
+    const wire::Operation& operation = event.act.operation;
+    Weeks& weeks = deal.weeks;
+    const bool is_revoked =
+        !deal.licence.empty() && operation.revoke_right().grant() == deal.licence;
+    if (deal.sight.is_open()) {
+        weeks.is_barred_by_buyer = false;
+        weeks.lost = kNever;
+    } else if (event.act.sender == deal.buyer) {
+        weeks.is_barred_by_buyer |=
+            was_open && deal.settled != kNever && !operation.has_end_hosting();
+    } else if (deal.held() != 0 &&
+               (is_revoked || (is_ruling(operation) && event.receipt.subject == deal.asset() &&
+                               !minutes.revoked.contains(deal.licence)))) {
+        weeks.lost = event.time;
+    }
 }
 
 // A subscription without periods buys a fixed span, which does not wait for the time that an earlier term regains.
@@ -51,24 +70,30 @@ Event Watch::send(const Act& act) {
         }
         note_assets(minutes, step);
         note_deals(minutes, step);
+        if (Deal* deal = minutes.deal_of(step); deal != nullptr && minutes.is_exact) {
+            note_account(*deal, step);
+        }
     }
     return event;
 }
 
-// A new owner has taken the seller's place if the ledger answers it. A buyer is always answered, which proves nothing.
+// The largest new owner has taken the seller's place if the ledger answers it. A buyer is always answered, which proves nothing.
 std::vector<std::string> Watch::sellers_of(const Deal& deal) const {
     const Asset& asset = minutes.assets.at(deal.asset());
     if (!asset.has_changed_hands || !deal.is_subscription()) {
         return {deal.seller};
     }
+    const bool was_owner =
+        asset.former_owners.contains(deal.seller) || asset.owners.contains(deal.seller);
+    const int kept = asset.owners.contains(deal.seller) ? asset.owners.at(deal.seller) : 0;
+    const int largest = std::ranges::max(asset.owners | std::views::values);
     for (const auto& [owner, part] : asset.owners) {
-        if (owner != deal.buyer && owner != deal.seller &&
+        if (was_owner && part == largest && part > kept && owner != deal.buyer &&
+            owner != deal.seller &&
             ledger.access({.server = owner, .order = deal.id}).code != Code::kAccessUnknown) {
             return {owner};
         }
     }
-    const bool was_owner =
-        asset.former_owners.contains(deal.seller) || asset.owners.contains(deal.seller);
     if (was_owner && asset.owners.contains(deal.buyer)) {
         return {deal.seller, deal.buyer};
     }
@@ -112,19 +137,34 @@ Sight Watch::ask(const Deal& deal, std::uint32_t edition) const {
 // A correction stands in for what was delivered, and so does any edition of a subscription.
 Sight Watch::sight_of(const Deal& deal) const {
     Sight sight = ask(deal, 0);
+    if (sight.is_open() && deal.settled != kNever && sight.until <= now()) {
+        sight.code = Code::kGrantExpired;
+    }
     if (sight.is_open() || sight.until <= now() || deal.terms->has_calls()) {
         return sight;
     }
-    for (const auto& [number, edition] : minutes.assets.at(deal.asset()).editions) {
-        if ((deal.is_subscription() || edition.original != number) && ask(deal, number).is_open()) {
+    const auto& editions = minutes.assets.at(deal.asset()).editions;
+    // Unless an edition was recalled, the refusal is about the licence as a whole.
+    if (std::ranges::none_of(editions | std::views::values, &Edition::is_recalled)) {
+        return sight;
+    }
+    for (const auto& [number, edition] : editions) {
+        if (!deal.is_subscription() && edition.original == number) {
+            continue;
+        }
+        const Code code = ask(deal, number).code;
+        if (code == Code::kOk) {
             return {Code::kOk, sight.until};
+        }
+        if (code == sight.code && code != Code::kEditionStopped && !edition.is_recalled) {
+            break;
         }
     }
     return sight;
 }
 
 void Watch::collect_editions(Deal& deal, std::uint32_t first) {
-    if (!deal.sight.is_open() || deal.terms->has_calls()) {
+    if ((!deal.sight.is_open() && deal.weeks.running.empty()) || deal.terms->has_calls()) {
         return;
     }
     for (auto& [number, edition] : minutes.assets.at(deal.asset()).editions) {
@@ -146,11 +186,14 @@ std::vector<const Deal*> Watch::look(const Event& event) {
     std::vector<const Deal*> closed;
     for (auto& [id, deal] : minutes.deals) {
         const std::string& asset = subject != nullptr ? subject->asset() : published;
-        if (!is_watched(deal) || (!asset.empty() && asset != deal.asset())) {
+        if (!is_watched(deal) || (!asset.empty() && asset != deal.asset()) ||
+            (subject != nullptr && !subject->buys_title && subject->buyer != deal.buyer)) {
             continue;
         }
         const bool was_open = deal.sight.is_open();
         deal.sight = sight_of(deal);
+        note_bar(minutes, deal, event, was_open);
+        look_at_weeks(deal, is_official || subject == &deal || operation.has_change_edition());
         if (was_open && !deal.sight.is_open()) {
             closed.push_back(&deal);
             deal.last_open = now();
@@ -164,7 +207,7 @@ std::vector<const Deal*> Watch::look(const Event& event) {
                    event.act.signers.contains(deal.buyer)) {
             deal.cause = Cause::kOwnAct;
         }
-        if (!was_open || is_official || subject == &deal) {
+        if ((!was_open && published.empty()) || is_official || subject == &deal) {
             collect_editions(deal, 1);
         } else if (!published.empty()) {
             collect_editions(deal, minutes.assets.at(published).editions.rbegin()->first);
@@ -173,19 +216,20 @@ std::vector<const Deal*> Watch::look(const Event& event) {
     return closed;
 }
 
-// To the second, and at the latest `latest`.
+// At the latest `latest`. Every act of a game falls on a whole second.
 Ms Watch::next_change(const Deal& deal, Ms latest) {
     const auto differs_at = [&](Ms moment) {
         const Fork fork(ledger);
         ledger.wait(static_cast<std::uint64_t>(moment - now()));
-        return sight_of(deal).is_open() != deal.sight.is_open();
+        return sight_of(deal).is_open() != deal.sight.is_open() || have_weeks_changed(deal);
     };
     Ms earliest = now();
     if (!differs_at(latest - 1)) {
         return latest;
     }
     while (latest - earliest > kOneSecond) {
-        const Ms middle = earliest + (latest - earliest) / 2;
+        const Ms middle =
+            earliest + std::max<Ms>(1, (latest - earliest) / 2 / kOneSecond) * kOneSecond;
         (differs_at(middle) ? latest : earliest) = middle;
     }
     return latest;
@@ -240,10 +284,11 @@ void Watch::wait(Ms time) {
         std::vector<Deal*> running;
         Ms next = end;
         for (auto& [id, deal] : minutes.deals) {
-            if (is_watched(deal) &&
-                (deal.sight.is_open() || deal.sight.until > now() || deal.settled == kNever)) {
+            if (is_watched(deal) && (deal.sight.is_open() || deal.sight.until > now() ||
+                                     deal.settled == kNever || has_weeks(deal))) {
                 running.push_back(&deal);
-                for (const Ms moment : {deal.sight.until, std::min(deal.settled, deal.accept_by)}) {
+                for (const Ms moment : {deal.sight.until, std::min(deal.settled, deal.accept_by),
+                                        next_look_at_weeks(deal)}) {
                     next = moment > now() ? std::min(next, moment) : next;
                 }
             }
@@ -254,10 +299,14 @@ void Watch::wait(Ms time) {
         for (Deal* deal : running) {
             count_time(*deal, next - now());
         }
+        for (auto& [id, deal] : minutes.deals) {
+            count_weeks(deal, next - now());
+        }
         ledger.wait(static_cast<std::uint64_t>(next - now()));
         for (Deal* deal : running) {
             const bool was_open = deal->sight.is_open();
             deal->sight = sight_of(*deal);
+            look_at_weeks(*deal, /*asks_each=*/false);
             if (!was_open && deal->sight.is_open()) {
                 deal->cause = Cause::kOther;
                 collect_editions(*deal, 1);

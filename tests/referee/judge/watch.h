@@ -32,6 +32,17 @@ class Watch {
     [[nodiscard]] Ms next_change(const Deal& deal, Ms latest);
     void collect_editions(Deal& deal, std::uint32_t first);
     void count_time(Deal& deal, Ms time);
+    void note_account(Deal& deal, const Event& event);
+
+    // watch_weeks.cc
+    [[nodiscard]] bool has_weeks(const Deal& deal) const;
+    [[nodiscard]] bool is_marked(const Deal& deal) const;
+    [[nodiscard]] bool have_weeks_changed(const Deal& deal) const;
+    [[nodiscard]] Ms next_look_at_weeks(Deal& deal) const;
+    void look_at_weeks(Deal& deal, bool asks_each);
+    void try_complaint(Deal& deal, Ms time);
+    void count_weeks(Deal& deal, Ms time);
+    void count_standing(Deal& deal, Ms time);
 
     Flows balances_;
 };

@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "tests/referee/judge/plan.h"
+
 namespace sanquan::referee {
 namespace {
 
@@ -11,7 +13,7 @@ constexpr Ms kMonth = 30 * kOneDay;
 constexpr int kLagPeriods = 3;
 
 double holidays_in(const Minutes& minutes, const Deal& deal) {
-    return static_cast<double>(std::ranges::count_if(minutes.holidays, [&](Ms day) {
+    return static_cast<double>(std::ranges::count_if(minutes.holidays.days_off, [&](Ms day) {
         return deal.frequency.skips_days_off && day < deal.span_from + deal.term();
     }));
 }
@@ -24,7 +26,7 @@ bool was_declined(const Deal& deal, const Edition& edition) {
            (has_waited || deal.cause == Cause::kOwnAct);
 }
 
-// Only what came before `until` is sure to count.
+// Rules before version 6 promise no more than this range. Only what came before `until` is sure to count.
 Worth worth_of_editions(const Minutes& minutes, const Deal& deal, Ms until) {
     const Frequency& frequency = deal.frequency;
     const Ms lag = deal.renews.empty() ? 0 : kLagPeriods * frequency.length;
@@ -109,6 +111,9 @@ Worth worth_until(const Minutes& minutes, const Deal& deal, Ms until) {
 }
 
 Worth worth_after_hearing(const Minutes& minutes, const Deal& deal) {
+    if (minutes.is_exact && deal.is_subscription()) {
+        return worth_of_plan(minutes, deal);
+    }
     const Hearing& hearing = deal.hearing;
     const Worth whole = worth_until(minutes, deal, kNever);
     if (hearing.since == kNever) {
@@ -158,6 +163,9 @@ Fen price_of_time(const Deal& deal, Ms time) {
 Fen price_of_use(const Minutes& minutes, const Deal& deal, Ms until) {
     if (deal.is_paid_at_once()) {
         return 0;
+    }
+    if (minutes.is_exact && deal.is_subscription()) {
+        return earned_by(minutes, deal, until);
     }
     if (deal.is_periodic() && deal.settled <= deal.accept_by) {
         // A late edition is beyond complaint only once the buyer had a day to look at it.

@@ -1,4 +1,4 @@
-// The signed price of what a buyer could obtain. It is a range, because terms leave the edges of periods to the ledger.
+// The signed price of what a buyer could obtain. It is a range where rulings differ, or where earlier rules promise no exact sum.
 #pragma once
 
 #include "tests/referee/judge/minutes.h"

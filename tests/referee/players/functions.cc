@@ -188,6 +188,8 @@ std::string month_after(const Call& call) {
     return date_after(call).substr(0, std::string_view("2027-01").size());
 }
 
+std::string rules_in_force(const Call& call) { return std::to_string(call.ledger.rules()); }
+
 std::string sum_of(const Call& call) { return std::to_string(call.number(0) + call.number(1)); }
 
 std::string fraction_of(const Call& call) {
@@ -205,7 +207,7 @@ std::string evaluate(const WorldLedger& ledger, const std::string& function, con
         {"key-id", key_id},    {"possess", possession},  {"total", signed_total},
         {"copy", sealed_copy}, {"chunk", first_chunk},   {"hex", hex_digest},
         {"day", day_number},   {"date", date_after},     {"month", month_after},
-        {"sum", sum_of},       {"part", fraction_of}};
+        {"sum", sum_of},       {"part", fraction_of},    {"rules", rules_in_force}};
     if (!kFunctions.contains(function)) {
         throw std::runtime_error("there is no function " + function);
     }

@@ -46,9 +46,10 @@ std::vector<Turn> deal_turns(const Playbook& book, std::uint64_t seed) {
 
 Report Game::judge(Texts* log) const {
     WorldLedger ledger(rules);
-    Referee referee(ledger, whole_cast());
+    Referee referee(ledger, whole_cast(), is_exact);
     Report report;
     report.is_complete = play_turns(*this, ledger, {.referee = &referee, .log = log});
+    ledger.log_endings(log);
     std::vector<Finding> findings = referee.judge();
     if (!ledger.breach().empty()) {
         findings.push_back({Question::kValue, "invariant-broken", ledger.breach()});

@@ -14,6 +14,7 @@ struct Game {
     const Playbook& book;
     RulesVersion rules;
     std::vector<Turn> turns;  // after the opening
+    bool is_exact = true;     // the three rules of subscriptions apply
 
     Report judge(Texts* log = nullptr) const;
     // The same acts without the referee, which is much quicker.

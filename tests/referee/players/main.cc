@@ -13,17 +13,20 @@ namespace {
 
 // The known harms are those of this version, and the plays use its operations.
 constexpr RulesVersion kHarmfulRules = 4;
+// The first version that promises the three rules of subscriptions.
+constexpr RulesVersion kExactRules = 6;
 constexpr std::uint64_t kHarmsFlaggedMin = 18;
 
 constexpr std::string_view kUsage = R"(usage: sanquan_referee [OPTION]...
   --rules N       play under this rules version, from 4 on (default: the newest)
+  --three-rules   judge version 5 by the three rules of subscriptions too
   --seeds A[..B]  play one game for each seed (default: 1..100)
   --kind KIND     report only this kind of finding
   --expect NAME   succeed as soon as every question or kind that is named so has a finding
   --harm NAME     replay this known harm, or `all`; version 4 must show it, and later ones nothing
   --coverage      succeed as soon as every operation and option has been accepted
   --brief         print no lines of play
-  --whole         print every game in full, with its refusals
+  --whole         print every game in full, with its refusals and endings
   --plays FOLDER  read the plays from this folder
 Exit status: 0 as expected, 1 not as expected, 2 a wrong option or a mistake in a play.
 )";
@@ -39,6 +42,9 @@ struct Options {
     bool counts_coverage = false;
     bool is_brief = false;
     bool is_whole = false;
+    bool asks_three_rules = false;
+
+    [[nodiscard]] bool is_exact() const { return asks_three_rules || rules >= kExactRules; }
 };
 
 bool read_value(const std::string& name, std::string value, Options& options) {
@@ -68,6 +74,8 @@ std::optional<Options> read_options(const Texts& words) {
     for (std::size_t i = 0; i < words.size(); ++i) {
         if (words[i] == "--coverage") {
             options.counts_coverage = true;
+        } else if (words[i] == "--three-rules") {
+            options.asks_three_rules = true;
         } else if (words[i] == "--brief") {
             options.is_brief = true;
         } else if (words[i] == "--whole") {
@@ -81,17 +89,18 @@ std::optional<Options> read_options(const Texts& words) {
     return options;
 }
 
-void print_game(const Game& game, bool with_refusals) {
+Report print_game(const Game& game, bool with_refusals) {
     Texts log;
-    const Report report = game.judge(&log);
+    Report report = game.judge(&log);
     for (const std::string& line : log) {
-        if (with_refusals || !line.starts_with("try ")) {
+        if (with_refusals || (!line.starts_with("try ") && !line.starts_with("//"))) {
             std::cout << "  " << line << '\n';
         }
     }
     for (const auto& [kind, finding] : report.findings) {
         std::cout << game::fill("  // %: %\n", {kind, finding.story});
     }
+    return report;
 }
 
 // A failed assertion in a rule would stop every node, so it is a finding too and needs its seed.
@@ -104,7 +113,7 @@ Game begin_game(const Playbook& book, const Options& options, std::uint64_t seed
         [[maybe_unused]] const auto written =
             write(STDERR_FILENO, last_words.data(), last_words.size());
     });
-    return {book, options.rules, deal_turns(book, seed)};
+    return {book, options.rules, deal_turns(book, seed), options.is_exact()};
 }
 
 bool search(const Playbook& book, const Options& options) {
@@ -113,10 +122,8 @@ bool search(const Playbook& book, const Options& options) {
     std::uint64_t seed = options.first_seed;
     for (; seed <= options.last_seed && (options.expected.empty() || !open.empty()); ++seed) {
         const Game game = begin_game(book, options, seed);
-        if (options.is_whole) {
-            print_game(game, /*with_refusals=*/true);
-        }
-        const Report report = game.judge();
+        const Report report =
+            options.is_whole ? print_game(game, /*with_refusals=*/true) : game.judge();
         for (const auto& [kind, finding] : report.findings) {
             if (!options.kind.empty() && kind != options.kind) {
                 continue;
@@ -173,7 +180,7 @@ bool replay_harms(const Playbook& book, const Options& options) {
         if (!plays_all && name != options.harm) {
             continue;
         }
-        const Game game{book, options.rules, {{name}}};
+        const Game game{book, options.rules, {{name}}, options.is_exact()};
         const auto [findings, is_complete] = game.judge();
         const bool is_right = is_complete && (is_harmful ? kind.empty() || findings.contains(kind)
                                                          : findings.empty());

@@ -1,15 +1,20 @@
 #include "tests/referee/players/world_ledger.h"
 
 #include "contracts/access/access.h"
+#include "contracts/core/explain.h"
 #include "contracts/core/records.h"
 #include "contracts/core/wire_versions.h"
 #include "contracts/invariants/invariant.h"
+#include "contracts/market/orders/fixed_terms.h"
+#include "contracts/market/orders/holding.h"
 #include "contracts/parties/key_records.h"
 #include "contracts/parties/team_keys.h"
 #include "contracts/registry.h"
+#include "contracts/rights/grant_chain.h"
 #include "ledger/codec/canonical.h"
 #include "ledger/model/state_keys.h"
 #include "tests/game/move.h"
+#include "tests/referee/judge/acts.h"
 
 namespace sanquan::referee::players {
 namespace {
@@ -100,6 +105,13 @@ Receipt WorldLedger::send(const Act& act) {
     overlay.commit();
     ++moment_.transactions;
     const auto& outcome = std::get<contracts::Outcome>(execution.result);
+    if (log_ != nullptr && forks_.size() == 1) {
+        log_->push_back(game::fill(
+            "// % % %", {contracts::iso_time(TimeMs{now_ms()}), title_of(act), outcome.subject}));
+        for (const auto& [name, value] : outcome.facts) {
+            log_->back() += game::fill(" %=%", {name, value});
+        }
+    }
     return make_receipt(Code::kOk, outcome.subject, outcome.facts);
 }
 
@@ -120,10 +132,32 @@ Answer WorldLedger::access(const Request& request) const {
     question.is_sealed = request.is_sealed;
     const auto [code, terms, signer] =
         contracts::decide_access(state(), {chain(), height(), TimeMs{now_ms()}, rules_}, question);
-    return terms ? Answer{code, terms->fingerprint, terms->edition, terms->until_ms} : Answer{code};
+    if (!terms) {
+        return {code};
+    }
+    Answer answer{code, terms->fingerprint, terms->edition, terms->until_ms};
+    if (request.edition == 0 && terms->basis == contracts::AccessBasis::kGrant &&
+        contracts::has_span(state(), request.order)) {
+        const auto id = contracts::testing::numbered_transaction(0);
+        const std::set<std::string> nobody;
+        const contracts::Context context{chain(), height(),       TimeMs{now_ms()}, id,
+                                         0,       request.server, nobody,           rules_};
+        answer.until_ms = contracts::running_term(state(), context, terms->grant).until;
+    }
+    return answer;
+}
+
+Dates WorldLedger::dates(const std::string& order) const {
+    const auto account = contracts::or_blank(contracts::find_account(state(), order));
+    return {contracts::holding_record(state(), order)->edition(),
+            static_cast<std::int64_t>(account->from_ms()),
+            static_cast<std::int64_t>(account->dated_from_ms())};
 }
 
 void WorldLedger::fork() {
+    if (log_ != nullptr && forks_.empty()) {
+        log_->emplace_back("// An ending:");
+    }
     world_.state().begin();
     forks_.push_back(moment_);
 }

@@ -20,12 +20,16 @@ class WorldLedger final : public Ledger {
     [[nodiscard]] std::uint64_t now_ms() const override { return moment_.now_ms; }
     [[nodiscard]] std::uint64_t balance(const std::string& party) const override;
     [[nodiscard]] Answer access(const Request& request) const override;
+    [[nodiscard]] Dates dates(const std::string& order) const override;
     void fork() override;
     void rewind() override;
 
     // Players may read records, as the clients do.
     [[nodiscard]] const ReadView& state() const { return world_.state(); }
     [[nodiscard]] const Chain& chain() const { return world_.chain(); }
+    [[nodiscard]] RulesVersion rules() const { return rules_; }
+    // From now on, the acts of the endings are written down there.
+    void log_endings(std::vector<std::string>* log) { log_ = log; }
     // The latest invariant that a rule broke, in a fork too, or nothing.
     [[nodiscard]] const std::string& breach() const { return breach_; }
 
@@ -43,6 +47,7 @@ class WorldLedger final : public Ledger {
     Moment moment_;
     std::vector<Moment> forks_;
     std::string breach_;
+    std::vector<std::string>* log_ = nullptr;
 };
 
 }  // namespace sanquan::referee::players

@@ -1,0 +1,166 @@
+// The part of the watch that measures how long a subscriber could download each edition.
+#include <algorithm>
+#include <utility>
+
+#include "tests/referee/judge/plan.h"
+#include "tests/referee/judge/watch.h"
+
+namespace sanquan::referee {
+
+void Watch::note_account(Deal& deal, const Event& event) {
+    for (auto& [id, other] : minutes.deals) {
+        // A renewal moves forward when the term before it is returned.
+        if (&other == &deal || (deal.is_undone && !other.follows.empty())) {
+            other.dates = ledger.dates(id);
+        }
+    }
+    if (event.act.operation.has_place_order()) {
+        const auto& editions = minutes.assets.at(deal.asset()).editions;
+        deal.first_edition = editions.contains(deal.dates.edition) ? deal.dates.edition : 1;
+        const auto before = minutes.deals.find(deal.follows);
+        deal.repeats_edition =
+            before != minutes.deals.end() &&
+            editions.at(deal.first_edition).appeared <
+                std::max(before->second.dates.from, before->second.placed) +
+                    before->second.term() &&
+            (before->second.price == 0 || flow_of(before->second.flows, deal.buyer) != 0);
+    }
+    if (deal.is_subscription() && !event.flows.empty()) {
+        const Fen paid = -flow_of(deal.flows, deal.buyer) - deal.held();
+        deal.weeks.paid_early =
+            std::max(deal.weeks.paid_early, paid - earned_by(minutes, deal, now()));
+    }
+}
+
+bool Watch::has_weeks(const Deal& deal) const {
+    return minutes.is_exact && deal.is_subscription() && deal.settled != kNever && deal.held() != 0;
+}
+
+bool Watch::is_marked(const Deal& deal) const {
+    const Names& marked = minutes.assets.at(deal.asset()).undeliverable;
+    return !marked.empty() && std::ranges::all_of(sellers_of(deal), [&](const auto& seller) {
+        return marked.contains(seller);
+    });
+}
+
+void Watch::look_at_weeks(Deal& deal, bool asks_each) {
+    Weeks& weeks = deal.weeks;
+    const bool are_same =
+        !asks_each && weeks.running.size() + weeks.barred.size() > 2 && !have_weeks_changed(deal);
+    const auto ran = std::exchange(weeks.running, {});
+    const auto barred = std::exchange(weeks.barred, {});
+    if (!has_weeks(deal)) {
+        return;
+    }
+    if (is_marked(deal)) {
+        weeks.was_barred = true;
+        return;
+    }
+    for (const auto& [number, edition] : minutes.assets.at(deal.asset()).editions) {
+        if (edition.appeared == kNever || !can_earn(minutes, deal, number)) {
+            continue;
+        }
+        if (are_same && (ran.contains(number) || barred.contains(number))) {
+            (ran.contains(number) ? weeks.running : weeks.barred).insert(number);
+            continue;
+        }
+        const Code code = ask(deal, number).code;
+        if (code == Code::kOk) {
+            deal.obtained.emplace(number, now());
+        }
+        if (code == Code::kOk ||
+            (weeks.is_barred_by_buyer && includes(minutes, deal, number, weeks.delay))) {
+            weeks.running.insert(number);
+            continue;
+        }
+        const bool is_expired = code == Code::kGrantExpired;
+        if (is_expired && ran.contains(number)) {
+            weeks.cut.insert(number);
+        }
+        if (includes(minutes, deal, number, weeks.delay)) {
+            weeks.barred.insert(number);
+            weeks.was_barred |= !is_expired && code != Code::kEditionNotIncluded;
+        }
+    }
+}
+
+// Bars apply to all editions that were not recalled, or to those since a complaint. So it is enough to ask about a few.
+bool Watch::have_weeks_changed(const Deal& deal) const {
+    const auto& editions = minutes.assets.at(deal.asset()).editions;
+    const auto differs = [&](const std::set<std::uint32_t>& numbers, bool was_open) {
+        bool is_first = true;
+        return std::ranges::any_of(numbers, [&](std::uint32_t number) {
+            return (editions.at(number).is_recalled || std::exchange(is_first, false) ||
+                    (!was_open && number == *numbers.rbegin())) &&
+                   ask(deal, number).is_open() != was_open;
+        });
+    };
+    return !deal.weeks.is_barred_by_buyer &&
+           (differs(deal.weeks.running, true) || differs(deal.weeks.barred, false));
+}
+
+// When the last running week ends. A bar may end at any time, so the watch then returns to the moments that acts named.
+Ms Watch::next_look_at_weeks(Deal& deal) const {
+    Ms last = 0;
+    for (const std::uint32_t number : deal.weeks.running) {
+        last = std::max(last, now() + kOneWeek - deal.weeks.open[number]);
+    }
+    const auto expiry = minutes.expiries.upper_bound(now());
+    return std::min(last == 0 ? kNever : last, expiry == minutes.expiries.end() ? kNever : *expiry);
+}
+
+// Only the licence's expiry could take the right to complain away.
+void Watch::try_complaint(Deal& deal, Ms time) {
+    if (deal.weeks.running.empty() || deal.sight.code != Code::kGrantExpired ||
+        deal.hearing.since != kNever || !deal.is_owed_periods()) {
+        return;
+    }
+    const Fork fork(ledger);
+    ledger.wait(static_cast<std::uint64_t>(time - 1));
+    const Code code =
+        ledger
+            .send(make_act(deal.buyer, "complain { order: '%' reason: 'Wrong.' evidence: # }",
+                           {deal.id}))
+            .code;
+    deal.weeks.unheard = code == Code::kOk ? deal.weeks.unheard : code;
+}
+
+void Watch::count_weeks(Deal& deal, Ms time) {
+    try_complaint(deal, time);
+    Weeks& weeks = deal.weeks;
+    for (const std::uint32_t number : weeks.running) {
+        if (const Ms open = weeks.open[number] += time; open >= kOneWeek) {
+            weeks.ended.emplace(number, now() + time - (open - kOneWeek));
+        }
+    }
+    if (!deal.sight.is_open() && deal.sight.code != Code::kGrantExpired) {
+        weeks.delay += time;
+        weeks.was_barred = true;
+    }
+    count_standing(deal, time);
+}
+
+void Watch::count_standing(Deal& deal, Ms time) {
+    const Ms from = std::max(now(), deal.dates.from);
+    const Ms until = std::min(now() + time, deal.dates.from + deal.term());
+    if (!minutes.is_exact || !deal.is_subscription() || deal.is_owed_periods() || until <= from ||
+        deal.held() == 0) {
+        return;
+    }
+    const auto& editions = minutes.assets.at(deal.asset()).editions;
+    std::uint32_t newest = deal.first_edition;
+    for (const auto& [number, edition] : editions) {
+        if (number > newest && edition.original >= editions.at(newest).original &&
+            edition.appeared <= now() && includes(minutes, deal, number, 0)) {
+            newest = number;
+        }
+    }
+    if (deal.settled == kNever) {
+        deal.weeks.stood.push_back(
+            {newest, from, until, deal.sight.is_open() && !editions.at(newest).is_recalled});
+    } else if (deal.weeks.is_barred_by_buyer || ask(deal, newest).is_open()) {
+        deal.weeks.stood.push_back({newest, from, until});
+    }
+}
+
+}  // namespace sanquan::referee
