@@ -98,7 +98,8 @@ def subscription(bin_dir: str) -> None:
         prove_edition(trade, asset, bought["order"])
         prove_right(trade, asset)
         account = trade.answer(BUYER, "trade", "show", bought["order"])["account"]
-        expect(f"a correction is not a period: {account}", (account["periods_owed"], account["periods_obtained"]) == (90, 3))
+        # The two later editions are dated before the owed periods, so only the delivered one counts.
+        expect(f"a correction is not a period: {account}", (account["periods_owed"], account["periods_obtained"]) == (90, 1))
         inspect_before_owning(trade, asset)
 
 
