@@ -34,6 +34,7 @@ struct Edition {
     bool is_trivial = false;
     bool is_waiting = false;  // for an office
     Ms recorded = dated;
+    Ms withdrawn = kNever;
 
     // A date in the future counts as the time of the recording.
     [[nodiscard]] Ms rank() const { return std::min(dated, recorded); }
@@ -118,6 +119,8 @@ struct Deal {
     std::string id;
     std::string buyer;
     std::string seller;
+    std::string server;  // the seller, or whoever has bought its series
+    int servers_share = 0;
     std::shared_ptr<const wire::CreateListing> terms;
     bool buys_title = false;
     bool is_sealed = false;

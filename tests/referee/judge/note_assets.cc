@@ -61,6 +61,9 @@ void enter_edition_change(Minutes& minutes, const Event& event) {
     Edition& edition = minutes.assets[change.asset()].editions[change.edition()];
     edition.is_waiting &= change.change() != wire::WITHDRAW_EDITION &&
                           fact_in(event.receipt, "status") == "EDITION_WAITING";
+    if (change.change() == wire::WITHDRAW_EDITION) {
+        edition.withdrawn = event.time;
+    }
     if (change.change() != wire::APPROVE_EDITION) {
         edition.is_recalled = true;
         minutes.assets[change.asset()].had_edition_stopped |= change.change() == wire::STOP_EDITION;

@@ -27,7 +27,7 @@ void enter_order(Minutes& minutes, const Event& event) {
     const Act& listing = *minutes.origins.at(order.listing());
     Deal& deal = enter_deal(minutes, event, listing.operation.create_listing());
     deal.buyer = event.act.sender;
-    deal.seller = listing.sender;
+    deal.seller = deal.server = listing.sender;
     deal.follows = order.renews();
     deal.content = order.sealed_content();
     deal.is_sealed = !deal.content.empty();
@@ -118,6 +118,21 @@ void enter_step(Minutes& minutes, Deal& deal, const Event& event) {
     }
 }
 
+// Subscribers follow a series whose control their seller gives up.
+void follow_series(Minutes& minutes, const Event& event) {
+    const std::string heir = fact_in(event.receipt, "subscribers_follow");
+    for (auto& [id, deal] : minutes.deals) {
+        const auto& owners = minutes.assets.at(deal.asset()).owners;
+        const auto share_of = [&](const std::string& party) {
+            return owners.contains(party) ? owners.at(party) : 0;
+        };
+        if (share_of(deal.server) < deal.servers_share && (!heir.empty() || owners.size() == 1)) {
+            deal.server = heir.empty() ? owners.begin()->first : heir;
+        }
+        deal.servers_share = share_of(deal.server);
+    }
+}
+
 }  // namespace
 
 void note_deals(Minutes& minutes, const Event& event) {
@@ -153,6 +168,7 @@ void note_deals(Minutes& minutes, const Event& event) {
         }
         enter_step(minutes, *deal, event);
     }
+    follow_series(minutes, event);
 }
 
 }  // namespace sanquan::referee

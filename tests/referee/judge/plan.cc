@@ -45,19 +45,22 @@ Ms deadline_of(const Deal& deal, const Edition& first, const Edition& edition) {
     return std::max(usual, frequency.due_of(edition.dated) + std::clamp<Ms>(lag, 0, kLongestLag));
 }
 
-bool is_in_periods(const Deal& deal, const Edition& first, const Edition& edition) {
+bool is_in_periods(const Minutes& minutes, const Deal& deal, const Edition& first,
+                   const Edition& edition) {
+    const bool is_continued =
+        !deal.follows.empty() && minutes.deals.at(deal.follows).is_subscription();
+    const Ms earliest = std::min(deal.dates.from, is_continued ? kNever : first.dated);
     const Ms span_end = deal.dates.from + deal.term();
-    if (deal.follows.empty() && edition.appeared < deal.placed && edition.dated <= first.rank()) {
+    if (deal.follows.empty() && edition.appeared < deal.placed &&
+        edition.dated <= std::min(first.dated, deal.placed - 1)) {
         return false;
     }
     if (!deal.is_periodic()) {
-        return edition.dated >= (deal.follows.empty() ? first.rank() : deal.dates.from) &&
-               edition.dated < span_end;
+        return edition.dated >= earliest && edition.dated < span_end;
     }
     const Frequency& frequency = deal.frequency;
     const std::int64_t period = frequency.period_at(edition.dated);
-    const Ms from = std::min(
-        {deal.dates.from, deal.dates.owed_from, deal.follows.empty() ? first.dated : kNever});
+    const Ms from = std::min(earliest, deal.dates.owed_from);
     return period >= frequency.period_at(from) &&
            (period <= frequency.period_at(deal.dates.owed_from + deal.term() - 1) ||
             edition.dated < span_end);
@@ -105,13 +108,16 @@ bool includes(const Minutes& minutes, const Deal& deal, std::uint32_t number, Ms
     const auto history = deal.terms->plan().history_ms();
     const bool is_history = history != 0 && edition.rank() <= deal.placed &&
                             static_cast<std::uint64_t>(deal.placed - edition.rank()) <= history;
+    if (editions.at(number).withdrawn < deal.placed && number != deal.first_edition) {
+        return false;
+    }
     if (&edition == &first) {
         return true;
     }
     if (!deal.is_subscription()) {
         return is_history && edition.recorded <= deal.placed;
     }
-    return (is_history || is_in_periods(deal, first, edition)) &&
+    return (is_history || is_in_periods(minutes, deal, first, edition)) &&
            edition.recorded < deadline_of(deal, first, edition) + delay;
 }
 
@@ -124,7 +130,7 @@ bool can_earn(const Minutes& minutes, const Deal& deal, std::uint32_t number) {
         return false;
     }
     // A correction must meet the deadline too.
-    if (edition.original != number &&
+    if (number != deal.first_edition &&
         edition.recorded >=
             deadline_of(deal, asset.editions.at(deal.first_edition), edition) + deal.weeks.delay) {
         return false;

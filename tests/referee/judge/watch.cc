@@ -77,27 +77,18 @@ Event Watch::send(const Act& act) {
     return event;
 }
 
-// The largest new owner has taken the seller's place if the ledger answers it. A buyer is always answered, which proves nothing.
+// A new owner has taken the seller's place if the ledger answers it. A buyer is always answered, which proves nothing.
 std::vector<std::string> Watch::sellers_of(const Deal& deal) const {
-    const Asset& asset = minutes.assets.at(deal.asset());
-    if (!asset.has_changed_hands || !deal.is_subscription()) {
+    if (!deal.is_subscription() || deal.server == deal.seller) {
         return {deal.seller};
     }
-    const bool was_owner =
-        asset.former_owners.contains(deal.seller) || asset.owners.contains(deal.seller);
-    const int kept = asset.owners.contains(deal.seller) ? asset.owners.at(deal.seller) : 0;
-    const int largest = std::ranges::max(asset.owners | std::views::values);
-    for (const auto& [owner, part] : asset.owners) {
-        if (was_owner && part == largest && part > kept && owner != deal.buyer &&
-            owner != deal.seller &&
-            ledger.access({.server = owner, .order = deal.id}).code != Code::kAccessUnknown) {
-            return {owner};
-        }
-    }
-    if (was_owner && asset.owners.contains(deal.buyer)) {
+    if (deal.server == deal.buyer) {
         return {deal.seller, deal.buyer};
     }
-    return {deal.seller};
+    const bool is_answered =
+        minutes.is_exact ||
+        ledger.access({.server = deal.server, .order = deal.id}).code != Code::kAccessUnknown;
+    return {is_answered ? deal.server : deal.seller};
 }
 
 // A permission is worth something only if it goes to a server that can have the bytes.
@@ -168,7 +159,8 @@ void Watch::collect_editions(Deal& deal, std::uint32_t first) {
         return;
     }
     for (auto& [number, edition] : minutes.assets.at(deal.asset()).editions) {
-        if (number >= first && !deal.obtained.contains(number) && ask(deal, number).is_open()) {
+        if (number >= first && !edition.is_waiting && !deal.obtained.contains(number) &&
+            ask(deal, number).is_open()) {
             deal.obtained[number] = now();
             edition.appeared = std::min(edition.appeared, now());
             if (deal.settled == kNever) {

@@ -36,7 +36,6 @@ class Watch {
 
     // watch_weeks.cc
     [[nodiscard]] bool has_weeks(const Deal& deal) const;
-    [[nodiscard]] bool is_marked(const Deal& deal) const;
     [[nodiscard]] bool have_weeks_changed(const Deal& deal) const;
     [[nodiscard]] Ms next_look_at_weeks(Deal& deal) const;
     void look_at_weeks(Deal& deal, bool asks_each);

@@ -36,13 +36,6 @@ bool Watch::has_weeks(const Deal& deal) const {
     return minutes.is_exact && deal.is_subscription() && deal.settled != kNever && deal.held() != 0;
 }
 
-bool Watch::is_marked(const Deal& deal) const {
-    const Names& marked = minutes.assets.at(deal.asset()).undeliverable;
-    return !marked.empty() && std::ranges::all_of(sellers_of(deal), [&](const auto& seller) {
-        return marked.contains(seller);
-    });
-}
-
 void Watch::look_at_weeks(Deal& deal, bool asks_each) {
     Weeks& weeks = deal.weeks;
     const bool are_same =
@@ -52,7 +45,7 @@ void Watch::look_at_weeks(Deal& deal, bool asks_each) {
     if (!has_weeks(deal)) {
         return;
     }
-    if (is_marked(deal)) {
+    if (minutes.assets.at(deal.asset()).undeliverable.contains(deal.server)) {
         weeks.was_barred = true;
         return;
     }
@@ -73,7 +66,8 @@ void Watch::look_at_weeks(Deal& deal, bool asks_each) {
             weeks.running.insert(number);
             continue;
         }
-        const bool is_expired = code == Code::kGrantExpired;
+        const bool is_expired =
+            code == Code::kGrantExpired && !minutes.revoked.contains(deal.licence);
         if (is_expired && ran.contains(number)) {
             weeks.cut.insert(number);
         }
