@@ -3931,6 +3931,8 @@ components:
         asset: {type: string}
         title: {$ref: "#/components/schemas/Text"}
         until_ms: {$ref: "#/components/schemas/Number64", description: "When the last licence ends"}
+        renewal_stop: {type: string, description: "With `asset`: why a program should not renew unasked now, PROMISE_CHANGED or CONTENT_REPEATS"}
+        renews_while_overdue: {type: boolean, description: "With `asset`: the series is overdue, but so briefly that a program should still renew"}
         running: {type: boolean, description: "A licence has neither ended nor been used up"}
         blocked_by: {type: string, description: "The code of what bars every such licence now, such as CONTENT_WITHDRAWN"}
         uses_left: {$ref: "#/components/schemas/Number64", description: "If all running licences count uses"}

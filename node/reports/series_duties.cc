@@ -13,6 +13,7 @@
 #include "ledger/model/state_keys.h"
 #include "node/reports/agenda.h"
 #include "node/reports/census.h"
+#include "node/reports/period_duties.h"
 #include "node/reports/steps/dry_run.h"
 #include "node/reports/steps/series_facts.h"
 #include "node/reports/stock_duties.h"
@@ -41,6 +42,7 @@ class SeriesDuties {
             }));
         SANQUAN_TRY(found);
         SANQUAN_TRY(add_stock_duties(agenda_));
+        SANQUAN_TRY(add_period_duties(agenda_));
         return source.each<wire::EditionLinkRecord>(
             "digest-stopped/", [&](const std::string& /*content*/, const auto& link) {
                 add_stop(link.asset(), link.edition());

@@ -218,6 +218,8 @@ class Subscription(unittest.TestCase):
                 with self.assertRaisesRegex(sanquan.SanquanError, "PRICE_ABOVE_LIMIT"):
                     await follow(client, "0.99:CNY")
                 await refuses(client, "SERIES_OVERDUE", "/editions", lambda answer: answer["series"].update(overdue=True))
+                await refuses(client, "CONTENT_REPEATS", "/holdings",
+                              lambda page: page["holdings"][0].update(renewal_stop="CONTENT_REPEATS"))
                 await refuses(client, "GRANT_REVOKED", "/access", lambda answer: answer.update(code="GRANT_REVOKED"))
                 await refuses(client, "ORDER_DISPUTED", "/orders/", lambda answer: answer["deposit"].update(status="DEPOSIT_DISPUTED"))
                 self.assertEqual(str(await client.balances.get()), "CNY 99.00")

@@ -206,7 +206,7 @@ def main():
     cases += [rolling_programs] if rules > 1 else []
     cases += [mixed_trade] if rules > 2 else []  # earlier releases have neither `buy` nor `serve`
     cases += [trade_across_upgrade] if rules == 3 else []  # it plays the step to version 4
-    cases += [subscriptions_across_upgrade] if rules == 4 else []  # and this one the step to version 5
+    cases += [subscriptions_across_upgrade] if rules in (4, 5) else []  # and this one the next two
     cases += [mixed_subscription] if rules > 3 else []
     failed = False
     for case in (*cases, old_nodes_on_a_new_genesis, old_client_on_new_rules, wrong_clocks):

@@ -6,6 +6,7 @@ from buy_cases import RAIN, has_rain
 from call_fixture import WeatherService, sell_api
 from network import Network, expect
 from sealed_cases import buying, sell_sealed
+from subscriber_cases import upgrade_to_dated_plans
 from subscription_cases import top_level, write_day
 from subscription_upgrade import upgrade_while_subscribed
 from trade_fixture import BUYER, PRICE, SELLER, Trade
@@ -73,6 +74,7 @@ def trade_across_upgrade(old, new, _rules):
     upgrade_while_trading(new, traders=old)
 
 
-def subscriptions_across_upgrade(old, new, _rules):
+def subscriptions_across_upgrade(old, new, rules):
     """The release's `publish`, `serve`, `buy`, `fetch` and `renew` go on with a series after the upgrade."""
-    upgrade_while_subscribed(new, traders=old)
+    upgrade = upgrade_while_subscribed if rules == 4 else upgrade_to_dated_plans
+    upgrade(new, traders=old)

@@ -21,7 +21,7 @@ NEWS = {"listing-replaced", "listing-gone", "holding-lapses", "edition-stopped",
 # A running `serve` does these too, and may be the quicker.
 RACED = {"months-due", "settle-deposit", "settle"}
 # Nobody has to appeal or refer.
-OPTIONAL = {"ruling", "refer", "credit-corrected"}
+OPTIONAL = {"ruling", "refer", "credit-corrected", "periods-missed", "periods-refilled", "fill-periods", "filled-late"}
 PURCHASES = {"holding-ends", "trial-ends", "private-offer"}
 
 

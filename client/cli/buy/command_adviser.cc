@@ -116,6 +116,7 @@ std::string CommandAdviser::advise(trade::BuyObstacle obstacle,
         case trade::BuyObstacle::kChoosePlan:
         case trade::BuyObstacle::kNotRenewedUnasked:
         case trade::BuyObstacle::kSeriesOverdue:
+        case trade::BuyObstacle::kSeriesChanged:
             return holding_advice(context_, obstacle, facts, as_);
     }
     return {};

@@ -9,10 +9,20 @@
 namespace sanquan::cli::buy {
 namespace {
 
-std::string tell_of_recount(const Context& context, const Result<trade::FileInspections>& told,
+// `edition` is null for a file that is none.
+Result<trade::DescriptionCheck> recount_download(const Context& context,
+                                                 const Result<trade::FileInspections>& told,
+                                                 trade::PromiseCheck& promises,
+                                                 const trade::Edition* edition,
+                                                 const std::filesystem::path& file) {
+    SANQUAN_TRY(told);
+    SANQUAN_TRY_ASSIGN(auto check, trade::check_against_inspection(context, told->counted(), file));
+    SANQUAN_TRY(edition == nullptr ? Status() : promises.add_to(check, *told, *edition, file));
+    return check;
+}
+
+std::string tell_of_recount(const Context& context, const Result<trade::DescriptionCheck>& check,
                             const std::filesystem::path& file, boost::json::object& result) {
-    const auto check = told ? trade::check_against_inspection(context, told->counted(), file)
-                            : tl::unexpected(told.error());
     if (check) {
         return tell_of_check(context, *check, file, result);
     }
@@ -34,13 +44,17 @@ bool is_first_under_promise(trade::Buyer& buyer, const trade::Edition& edition, 
 
 std::string tell_of_check(const Context& context, const trade::DescriptionCheck& check,
                           const std::filesystem::path& file, boost::json::object& result) {
-    if (check.statement.empty() && !check.has_compared_sample && check.differences.empty()) {
+    if (check.statement.empty() && check.promise.empty() && !check.has_compared_sample &&
+        check.differences.empty()) {
         return {};
     }
     result["checked"] = boost::json::object{
         {"inspection", check.statement},
         {"sample", check.has_compared_sample},
         {"differences", boost::json::array(check.differences.begin(), check.differences.end())}};
+    if (!check.promise.empty()) {
+        result["checked"].as_object()["promise"] = check.promise;
+    }
     for (const std::string& difference : check.differences) {
         context.warn(context.say("{0} is not as described. {1}", "{0} 与描述不符。{1}",
                                  visible(file.string()), difference));
@@ -57,18 +71,25 @@ std::string tell_of_check(const Context& context, const trade::DescriptionCheck&
 }
 
 std::string tell_of_fetched_file(const Context& context, trade::Buyer& buyer,
-                                 const std::string& asset, const Bytes& content,
+                                 const trade::FetchReport& report,
                                  const std::filesystem::path& file, boost::json::object& result) {
-    return tell_of_recount(context, trade::load_inspections(buyer.ledger, asset, content), file,
-                           result);
+    const auto told = trade::load_inspections(buyer.ledger, report.what.asset, report.content);
+    const Result<trade::Edition> edition =
+        report.edition == 0 ? fail(Code::kNotFound)
+                            : trade::load_edition(buyer, report.what.asset, report.edition);
+    trade::PromiseCheck promises(buyer);
+    return tell_of_recount(
+        context, recount_download(context, told, promises, edition ? &*edition : nullptr, file),
+        file, result);
 }
 
 std::string tell_of_fetched_edition(const Context& context, trade::Buyer& buyer,
-                                    const trade::Edition& edition,
+                                    trade::PromiseCheck& promises, const trade::Edition& edition,
                                     const std::filesystem::path& file, boost::json::object& event) {
     const auto told =
         trade::load_inspections(buyer.ledger, edition.record.asset(), edition.record.content());
-    tell_of_recount(context, told, file, event);
+    tell_of_recount(context, recount_download(context, told, promises, &edition, file), file,
+                    event);
     const auto promise = told ? told->promise : std::nullopt;
     if (!promise || promise->columns.empty() ||
         !is_first_under_promise(buyer, edition, promise->made)) {

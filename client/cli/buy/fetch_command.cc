@@ -60,9 +60,8 @@ Status fetch_file(Context& context, const FetchFlags& flags, trade::Buyer& buyer
         {"order", report.what.order},      {"grant", report.what.grant},
         {"use", report.what.use},          {"file", flags.out.string()},
         {"bytes", output_size(flags.out)}, {"content", to_hex(report.content)}};
-    std::string text =
-        output_line(context, flags.out) +
-        tell_of_fetched_file(context, buyer, report.what.asset, report.content, flags.out, result);
+    std::string text = output_line(context, flags.out) +
+                       tell_of_fetched_file(context, buyer, report, flags.out, result);
     if (report.edition != 0) {
         result["edition"] = report.edition;
         text += context.say("It is edition {0}.\n", "该文件为第 {0} 版。\n", report.edition);

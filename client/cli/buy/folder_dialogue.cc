@@ -83,9 +83,10 @@ void FolderDialogue::on_edition(trade::EditionEvent event, const trade::Edition&
                              {"note", record.note()},
                              {"content", to_hex(record.content())},
                              {"file", file.string()}};
-    const std::string promise = event == trade::EditionEvent::kReceived
-                                    ? tell_of_fetched_edition(context_, buyer_, edition, file, told)
-                                    : "";
+    const std::string promise =
+        event == trade::EditionEvent::kReceived
+            ? tell_of_fetched_edition(context_, buyer_, promises_, edition, file, told)
+            : "";
     announce(std::move(told), promise.empty() ? text : text + "\n  " + promise);
 }
 
@@ -100,6 +101,17 @@ Status FolderDialogue::renew(const trade::PurchaseOptions& renewal) {
     }
     const wire::OrderRecord& order = report.order.record;
     SANQUAN_TRY_ASSIGN(const trade::Holding holding, trade::load_holding(buyer_, order.asset()));
+    if (const auto licences = holding.licences(); holding.subscription() && licences.size() > 1) {
+        if (const TimeMs lapsed{licences[licences.size() - 2].until_ms()};
+            lapsed.value < order.placed_ms()) {
+            context_.warn(context_.say(
+                "Your subscription had ended on {0}. Editions dated between then and the newest "
+                "one come only with a plan that includes history.",
+                "本方的订阅此前已于 {0} "
+                "届满。数据日期介于届满日与最新版次之间的版次，仅在含历史版次的套餐中提供。",
+                time_text(lapsed, context_.zone)));
+        }
+    }
     announce({{"event", "renewed"},
               {"asset", order.asset()},
               {"order", order.id()},
@@ -128,9 +140,19 @@ void FolderDialogue::on_trouble(const Error& error) {
 
 void FolderDialogue::on_pass(const trade::FolderReport& report) {
     last_ = report;
+    promises_ = trade::PromiseCheck(buyer_);
     if (report.is_paused) {
         warn_once(context_.say("New editions pause while your complaint is open.",
                                "本方的投诉了结前，暂停提供新版次。"));
+    }
+    if (!report.holding.has_time_left() && report.holding.has_downloads_until_ms()) {
+        warn_once(
+            context_.say("Your licence ended on {0}. You can still download its editions, but "
+                         "later ones need `sanquan renew {1}{2}`.",
+                         "本方的许可已于 {0} 届满。其所含版次目前仍可下载；如需此后的版次，请执行 "
+                         "`sanquan renew {1}{2}`。",
+                         time_text(report.holding.until(), context_.zone),
+                         visible(report.holding.asset()), flag_with("as", flags_.as)));
     }
     if (report.series.overdue_since) {
         warn_once(context_.say("The next edition was due on {0}.",

@@ -10,6 +10,7 @@
 #include "client/cli/buy/purchase_text.h"
 #include "client/cli/shell/command.h"
 #include "client/trade/buy/follow.h"
+#include "client/trade/buy/promise_check.h"
 
 namespace sanquan::cli::buy {
 
@@ -39,6 +40,7 @@ class FolderDialogue final : public trade::FollowListener {
     trade::Buyer& buyer_;
     const FileFlags& flags_;
     bool follows_;
+    trade::PromiseCheck promises_{buyer_};  // of one pass
     bool has_begun_ = false;
     boost::json::array events_;
     trade::FolderReport last_;

@@ -215,6 +215,13 @@ std::string holding_advice(const Context& context, trade::BuyObstacle obstacle,
             program_words(context), facts.subject, flag_with("as", as),
             time_text(facts.time, context.zone));
     }
+    if (obstacle == trade::BuyObstacle::kSeriesChanged) {
+        return context.say(
+            "see `{0} edition list {1}{2}`, or ask the seller. To renew all the same:\n    {0} "
+            "renew {1}{2}",
+            "请查看 `{0} edition list {1}{2}`，或联系卖方。如仍需续订：\n    {0} renew {1}{2}",
+            program_words(context), facts.subject, flag_with("as", as));
+    }
     if (obstacle == trade::BuyObstacle::kChoosePlan) {
         return facts.plans->empty()
                    ? context.say("the seller has no paid plan of {0} on sale now",

@@ -209,15 +209,21 @@ std::string recorded_text(const Context& context, const PublishFlags& flags,
     return said;
 }
 
-std::string calendar_remarks(const Context& context, const Publication& done) {
-    std::string said;
-    if (done.same_period_as != 0) {
-        said += context.say(
-            "Its period already has edition {0}, so both files are delivered. A correction needs "
-            "--replaces {0}.\n",
-            "该周期已有第 {0} 版，两份文件都会交付。如属更正，须使用 --replaces {0}。\n",
-            done.same_period_as);
+std::string filled_period_warning(const Context& context, const Publication& done) {
+    if (done.same_period_as == 0) {
+        return "";
     }
+    return context.say(
+        "Warning: the file's period already has edition {0}. Both files are delivered, but the "
+        "period is paid once.\n"
+        "Data about another period needs its --date. Only a correction needs --replaces {0}.\n",
+        "注意：该周期已有第 {0} 版。两份文件都会交付，但该周期只计费一次。\n"
+        "如属其他周期的数据，须用 --date 指定日期；只有更正才使用 --replaces {0}。\n",
+        done.same_period_as);
+}
+
+std::string calendar_remarks(const Context& context, const Publication& done, bool has_warned) {
+    std::string said = has_warned ? "" : filled_period_warning(context, done);
     if (done.older_than != 0) {
         said += context.say("Its date is older than that of edition {0}, which stays the newest.\n",
                             "其数据日期早于第 {0} 版，最新版次仍为第 {0} 版。\n", done.older_than);
@@ -340,6 +346,33 @@ Status publish_no_data(Context& context, const trade::SellerLedger& seller,
     return {};
 }
 
+boost::json::object publication_json(const std::string& asset, const Publication& done) {
+    const std::string state = done.edition.state();
+    boost::json::object shown{
+        {"asset", asset},
+        {"outcome", publish_outcome_word(done.outcome)},
+        {"code", trade::is_barred_edition(state) ? state : std::string(text(done.refusal))},
+        {"edition", done.edition.json()},
+        {"copy_stored", done.is_copy_new}};
+    if (done.outcome != PublishOutcome::kRepeated && !done.transaction.empty()) {
+        shown["id"] = done.transaction;
+    }
+    if (done.outcome != PublishOutcome::kRepeated && !done.receipt.empty()) {
+        shown["receipt"] = done.receipt.json();
+    }
+    if (done.same_period_as != 0) {
+        shown["same_period_as"] = done.same_period_as;
+    }
+    if (done.older_than != 0) {
+        shown["older_than"] = done.older_than;
+    }
+    if (done.check) {
+        add_edition_check_json(*done.check, shown);
+        shown["inspection_signed"] = done.is_inspection_signed;
+    }
+    return shown;
+}
+
 Status publish_file(Context& context, PublishFlags flags) {
     SANQUAN_TRY(check_file_or_no_data(context, flags));
     SANQUAN_TRY_ASSIGN(const auto seller, trade::connect_seller_ledger(context, flags.as));
@@ -361,37 +394,20 @@ Status publish_file(Context& context, PublishFlags flags) {
     for (const std::string& line : flags.not_personal) {
         request.not_personal += line + '\n';
     }
+    bool has_warned = false;
     // A job that discards its output still mails what it has written to standard error.
     request.on_checked = [&](const Publication& planned) {
-        std::cerr << (context.json ? "" : edition_check_text(context, planned));
+        std::cerr << (context.json ? ""
+                                   : edition_check_text(context, planned) +
+                                         filled_period_warning(context, planned));
+        has_warned = planned.same_period_as != 0;
     };
     request.agrees_to_correct = [&] { return agrees_to_correct(context, *seller.ledger, flags); };
     SANQUAN_TRY_ASSIGN(const auto done, trade::publish_edition(context, seller, request));
-    const std::string state = done.edition.state();
-    const bool is_barred = trade::is_barred_edition(state);
-    boost::json::object shown{{"asset", request.asset},
-                              {"outcome", publish_outcome_word(done.outcome)},
-                              {"code", is_barred ? state : std::string(text(done.refusal))},
-                              {"edition", done.edition.json()},
-                              {"copy_stored", done.is_copy_new}};
-    if (done.outcome != PublishOutcome::kRepeated && !done.transaction.empty()) {
-        shown["id"] = done.transaction;
-    }
-    if (done.outcome != PublishOutcome::kRepeated && !done.receipt.empty()) {
-        shown["receipt"] = done.receipt.json();
-    }
-    if (done.same_period_as != 0) {
-        shown["same_period_as"] = done.same_period_as;
-    }
-    if (done.older_than != 0) {
-        shown["older_than"] = done.older_than;
-    }
-    if (done.check) {
-        add_edition_check_json(*done.check, shown);
-        shown["inspection_signed"] = done.is_inspection_signed;
-    }
-    show(context, shown, publication_text(context, flags, done) + calendar_remarks(context, done));
-    if (done.outcome == PublishOutcome::kRefused || is_barred) {
+    show(context, publication_json(request.asset, done),
+         publication_text(context, flags, done) + calendar_remarks(context, done, has_warned));
+    if (done.outcome == PublishOutcome::kRefused ||
+        trade::is_barred_edition(done.edition.state())) {
         context.exit = ExitCode::kRefused;
     } else if (done.is_copy_new && !seller.is_server) {
         warn_of_other_service(context, flags, seller);

@@ -36,6 +36,7 @@ enum class BuyObstacle {
     kChoosePlan,         // asset, plans
     kNotRenewedUnasked,  // asset
     kSeriesOverdue,      // asset, time
+    kSeriesChanged,      // asset
 };
 
 enum class CallObstacle {

@@ -13,6 +13,7 @@ namespace sanquan::trade {
 
 struct DescriptionCheck {
     std::string statement;  // the signed inspection that the file was compared with, if any
+    std::string promise;    // the same for a promise of columns
     bool has_compared_sample = false;
     std::vector<std::string> differences;  // in sentences
     // For the ledger, so it names nothing that is in the file. Empty unless a difference is proven.

@@ -60,7 +60,7 @@ class FolderPass {
     Status find_licences() {
         SANQUAN_TRY_ASSIGN(report_.holding, load_holding(buyer_, asset_));
         for (const auto& licence : report_.holding.licences()) {
-            if (report_.holding.runs(licence)) {
+            if (report_.holding.runs(licence) || licence.has_downloads_until_ms()) {
                 grants_.insert(grants_.begin(), licence.grant());
             }
         }
@@ -241,7 +241,7 @@ class FolderPass {
     EditionFolder& folder_;
     FolderState& state_;
     FolderReport report_;
-    std::vector<std::string> grants_;  // the running licences, newest first
+    std::vector<std::string> grants_;  // the licences that allow downloads, newest first
     std::map<std::uint32_t, Edition> seen_;
 };
 

@@ -71,9 +71,13 @@ class Follower {
     }
 
     // A seller's export can die while its service runs on, and nobody watches an automatic renewal.
-    Status check_not_overdue() {
+    Status check_series_goes_on(const Holding& holding) {
+        if (holding.has_renewal_stop()) {
+            return buyer_.stop(find_code(holding.renewal_stop()).value_or(Code::kPromiseChanged),
+                               BuyObstacle::kSeriesChanged, {asset_});
+        }
         SANQUAN_TRY_ASSIGN(const SeriesHead series, load_series_head(buyer_, asset_));
-        if (!series.overdue_since) {
+        if (!series.overdue_since || holding.renews_while_overdue()) {
             return {};
         }
         return buyer_.stop(Code::kSeriesOverdue, BuyObstacle::kSeriesOverdue,
@@ -97,7 +101,7 @@ class Follower {
         SANQUAN_TRY_ASSIGN(const Renewal renewal, plan_renewal(buyer_, holding, wish));
         // An order that an earlier run has placed is paid already, so it is finished.
         if (renewal.order.empty()) {
-            SANQUAN_TRY(check_not_overdue());
+            SANQUAN_TRY(check_series_goes_on(holding));
         }
         return listener_.renew(renewal.purchase);
     }
@@ -126,7 +130,9 @@ class Follower {
         retry_ms_ = troubles_.empty() ? 0 : std::clamp(2 * retry_ms_, kFirstRetryMs, kPassPeriodMs);
         const TimeMs now = std::max(buyer_.ledger.time(), last_.series.time);
         TimeMs next{now.value + (troubles_.empty() ? kPassPeriodMs : retry_ms_)};
-        for (const TimeMs moment : {last_.holding.until(), renewal_time(last_.holding)}) {
+        for (const TimeMs moment :
+             {last_.holding.until(), TimeMs{last_.holding.downloads_until_ms()},
+              renewal_time(last_.holding)}) {
             next = moment > now ? std::min(next, moment) : next;
         }
         return next;

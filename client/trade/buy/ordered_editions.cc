@@ -7,6 +7,7 @@
 #include "client/lib/ledger_client.h"
 #include "client/trade/buy/editions.h"
 #include "client/trade/buy/ordered_inspections.h"
+#include "client/trade/buy/promise_check.h"
 
 namespace sanquan::trade {
 namespace {
@@ -21,13 +22,19 @@ Status receive_ordered_edition(Buyer& buyer, const Order& order, const ReceiveOp
     return is_present ? file->keep() : receive_file(buyer, target, *file, what, content);
 }
 
-Status check_ordered_edition(Buyer& buyer, OrderedInspections& ordered, const Edition& edition,
+struct OrderedDescriptions {
+    OrderedInspections inspections;
+    PromiseCheck promises;
+};
+
+Status check_ordered_edition(Buyer& buyer, OrderedDescriptions& ordered, const Edition& edition,
                              const std::filesystem::path& file, DescriptionCheck& all) {
     SANQUAN_TRY_ASSIGN(const auto told, load_inspections(buyer.ledger, edition.record.asset(),
                                                          edition.record.content()));
-    SANQUAN_TRY_ASSIGN(const auto stated, ordered.load(told));
-    SANQUAN_TRY_ASSIGN(const auto check,
+    SANQUAN_TRY_ASSIGN(const auto stated, ordered.inspections.load(told));
+    SANQUAN_TRY_ASSIGN(auto check,
                        check_against_inspection(buyer.session, stated ? &*stated : nullptr, file));
+    SANQUAN_TRY(ordered.promises.add_to(check, told, edition, file));
     for (const std::string& difference : check.differences) {
         all.differences.push_back(
             buyer.session.say("Edition {0}: {1}", "第 {0} 版：{1}", edition.number(), difference));
@@ -42,7 +49,7 @@ Status check_ordered_edition(Buyer& buyer, OrderedInspections& ordered, const Ed
 
 Status receive_ordered_editions(Buyer& buyer, const Order& order, const ReceiveOptions& options,
                                 EditionFolder& folder, DescriptionCheck& check) {
-    OrderedInspections ordered(buyer.ledger, order);
+    OrderedDescriptions ordered{{buyer.ledger, order}, PromiseCheck(buyer)};
     for (std::uint32_t after = 0;;) {
         SANQUAN_TRY_ASSIGN(const EditionPage page,
                            load_editions(buyer, order.record.asset(),

@@ -9,9 +9,7 @@
 #include "ledger/base/number.h"
 
 namespace sanquan::trade {
-namespace {
 
-// A node unpacks only the statements in force. This reads as much of any other as a comparison needs.
 SignedInspection unpacked_inspection(const api::StatementRecord& statement) {
     std::string joined;
     std::uint64_t rows = 0;
@@ -31,33 +29,45 @@ SignedInspection unpacked_inspection(const api::StatementRecord& statement) {
     return one;
 }
 
-// The buyer cannot have seen what happened in the order's own block.
-bool stood_before(const api::StatementRecord& statement, std::uint64_t placed_ms) {
-    const auto lasts = [&](std::uint64_t end_ms) { return end_ms == 0 || end_ms >= placed_ms; };
-    return statement.made_ms() < placed_ms && lasts(statement.ended_ms()) &&
+bool stood_before(const api::StatementRecord& statement, std::uint64_t moment_ms) {
+    const auto lasts = [&](std::uint64_t end_ms) { return end_ms == 0 || end_ms >= moment_ms; };
+    return statement.made_ms() < moment_ms && lasts(statement.ended_ms()) &&
            lasts(statement.terms().valid_until_ms());
 }
 
-}  // namespace
-
-Status OrderedInspections::load_statements() {
-    const std::string target = "/v1/statements?form=data-inspection&subject=" +
-                               client::percent_encode("asset/" + order_.record.asset());
-    for (std::string cursor; !is_loaded_; is_loaded_ = cursor.empty()) {
-        const auto page = api::StatementPage::read(ledger_.get(
+Result<std::vector<api::StatementRecord>> load_asset_statements(Ledger& ledger,
+                                                                const std::string& form,
+                                                                const std::string& asset) {
+    const std::string target =
+        "/v1/statements?form=" + form + "&subject=" + client::percent_encode("asset/" + asset);
+    std::vector<api::StatementRecord> statements;
+    std::string cursor;
+    for (bool has_more = true; has_more; has_more = !cursor.empty()) {
+        const auto page = api::StatementPage::read(ledger.get(
             target + (cursor.empty() ? "" : "&cursor=" + client::percent_encode(cursor))));
         if (!page && page.error().code == Code::kNotFound) {
             break;
         }
         SANQUAN_TRY(page);
         for (const auto& entry : page->statements()) {
-            if (stood_before(entry.statement(), order_.record.placed_ms())) {
-                statements_.push_back(entry.statement());
-            }
+            statements.push_back(entry.statement());
         }
         cursor = page->next_cursor();
     }
-    std::ranges::sort(statements_, {}, &api::StatementRecord::made_ms);
+    std::ranges::sort(statements, {}, &api::StatementRecord::made_ms);
+    return statements;
+}
+
+Status OrderedInspections::load_statements() {
+    if (!is_loaded_) {
+        SANQUAN_TRY_ASSIGN(
+            statements_, load_asset_statements(ledger_, "data-inspection", order_.record.asset()));
+        // The buyer cannot have seen what happened in the order's own block.
+        std::erase_if(statements_, [&](const auto& one) {
+            return !stood_before(one, order_.record.placed_ms());
+        });
+        is_loaded_ = true;
+    }
     return {};
 }
 

@@ -16,6 +16,7 @@
 #include "client/trade/buy/holding.h"
 #include "client/trade/buy/next_reads.h"
 #include "client/trade/buy/ordered_editions.h"
+#include "client/trade/buy/promise_check.h"
 #include "client/trade/buy/quote.h"
 #include "client/trade/buy/voucher_file.h"
 #include "ledger/crypto/digest.h"
@@ -252,6 +253,7 @@ class Purchase {
         if (status() == wire::DELIVERED) {
             SANQUAN_TRY_ASSIGN(report_.check,
                                check_delivered_file(buyer_, offer_, order_, target_.out));
+            SANQUAN_TRY(check_promised_columns());
         }
         SANQUAN_TRY(obtain_other_editions());
         if (options_.inspect && status() == wire::DELIVERED) {
@@ -264,6 +266,19 @@ class Purchase {
             SANQUAN_TRY(advance_order(buyer_, order_, settling_operations(order_), wire::SETTLED));
         }
         return keep_voucher();
+    }
+
+    Status check_promised_columns() {
+        if (!offer_.is_series || order_.edition() == 0) {
+            return {};
+        }
+        const std::string& asset = order_.record.asset();
+        SANQUAN_TRY_ASSIGN(const auto told, load_inspections(buyer_.ledger, asset, order_.content));
+        if (!told.is_supported) {
+            return {};
+        }
+        SANQUAN_TRY_ASSIGN(const Edition edition, load_edition(buyer_, asset, order_.edition()));
+        return PromiseCheck(buyer_).add_to(report_.check, told, edition, target_.out);
     }
 
     Status check_as_described() const {

@@ -3,98 +3,15 @@
 #include <algorithm>
 #include <cstddef>
 #include <map>
-#include <set>
 #include <utility>
 
 #include "client/inspect/inspection_text.h"
 #include "client/support/visible.h"
-#include "client/trade/dated_name.h"
+#include "client/trade/column_changes.h"
 #include "client/trade/sell/file_inspection.h"
 
 namespace sanquan::trade {
 namespace {
-
-constexpr std::size_t kColumnChangesShownMax = 12;
-
-// The files of a packed folder, and the sheets of a workbook, are often named after their day.
-std::string undated_label(const inspect::Column& column) {
-    const bool is_dated = !column.sheet.empty() && !date_in_name(column.sheet).empty();
-    return (is_dated ? name_without_date(column.sheet) : column.sheet) + '/' + column.name;
-}
-
-std::map<std::string, inspect::Column> by_undated_label(
-    const std::vector<inspect::Column>& columns) {
-    std::map<std::string, inspect::Column> found;
-    for (const inspect::Column& column : columns) {
-        found.emplace(undated_label(column), column);
-    }
-    return found;
-}
-
-// A column is known by its name, whatever file holds it. Its table only tells namesakes apart.
-class Counterparts {
-  public:
-    explicit Counterparts(const std::vector<inspect::Column>& columns)
-        : by_label_(by_undated_label(columns)) {
-        for (const inspect::Column& column : columns) {
-            tables_.insert(table_of(column));
-            inspect::Column& widest = by_name_.emplace(column.name, column).first->second;
-            if (!inspect::fits_type(column.type, widest.type) ||
-                column.identifiers > widest.identifiers) {
-                widest = column;
-            }
-        }
-    }
-
-    [[nodiscard]] const inspect::Column* of(const inspect::Column& column) const {
-        const bool has_table = tables_.contains(table_of(column));
-        const auto& all = has_table ? by_label_ : by_name_;
-        const auto found = all.find(has_table ? undated_label(column) : column.name);
-        return found == all.end() ? nullptr : &found->second;
-    }
-
-  private:
-    static std::string table_of(inspect::Column column) {
-        column.name.clear();
-        return undated_label(column);
-    }
-
-    std::map<std::string, inspect::Column> by_label_;
-    std::map<std::string, inspect::Column> by_name_;
-    std::set<std::string> tables_;
-};
-
-// `is_whole` is false if `expected` lacks some columns of a very wide file.
-std::vector<std::string> column_changes(const Language& language,
-                                        const std::vector<inspect::Column>& expected, bool is_whole,
-                                        const inspect::Inspection& file) {
-    const Counterparts before(expected);
-    const Counterparts now(file.columns);
-    std::vector<std::string> changes;
-    for (const inspect::Column& column : expected) {
-        if (now.of(column) == nullptr) {
-            changes.push_back(language.say("The column {0} is missing.", "缺少列 {0}。",
-                                           visible(column.label())));
-        }
-    }
-    for (const inspect::Column& column : file.columns) {
-        const inspect::Column* old = before.of(column);
-        if (old != nullptr && !inspect::fits_type(column.type, old->type)) {
-            changes.push_back(language.say(
-                "The column {0} has the type {1} instead of {2}.", "列 {0} 的类型由 {2} 变为 {1}。",
-                visible(column.label()), column.type, visible(old->type)));
-        } else if (old == nullptr && is_whole && column.name != inspect::kNotesColumn) {
-            changes.push_back(
-                language.say("The column {0} is new.", "新增列 {0}。", visible(column.label())));
-        }
-    }
-    if (const std::size_t count = changes.size(); count > kColumnChangesShownMax) {
-        changes.resize(kColumnChangesShownMax);
-        changes.push_back(
-            language.say("There are {0} changes in all.", "共有 {0} 处变化。", count));
-    }
-    return changes;
-}
 
 // "Shop hotlines" does not explain the ID numbers or cards that appear in that column later.
 bool has_graver_identifiers(const inspect::Column& before, const inspect::Column& now) {

@@ -7,6 +7,7 @@
 #include <cstdint>
 #include <optional>
 #include <string>
+#include <string_view>
 #include <utility>
 #include <vector>
 
@@ -37,6 +38,7 @@ namespace {
 constexpr const char* kRecentEditions = "/editions?newest=true&limit=100";
 // BOUND: the copies that are read in search of a table.
 constexpr std::size_t kComparedEditionsMax = 10;
+constexpr std::uint64_t kDailyEditionsMs = 86'400'000;
 
 Status check_publish_request(const Session& session, const PublishRequest& request) {
     if (!seller::is_plain_code(request.asset)) {
@@ -153,11 +155,38 @@ class PublishRun {
         return needs_salt ? file_.load_fingerprint(random_bytes(kDigestBytes)) : Status();
     }
 
+    // A name that has come with another date, as gauge-201103.csv does every month, names no period.
+    [[nodiscard]] std::string date_by_name(const std::string& name) const {
+        const std::string date = period_in_name(name, result_.series.calendar().months());
+        const bool is_constant = std::ranges::any_of(recent_, [&](const api::Edition& edition) {
+            return edition.name() == name && edition.date() != date;
+        });
+        return is_constant ? date_in_name(name) : date;
+    }
+
+    // Without a trial, only equal dates show before the signature that a period is filled.
+    void note_equal_date() {
+        const auto calendar = result_.series.calendar();
+        if (request_.replaces != 0 ||
+            (calendar.months() == 0 && result_.series.period_ms() < kDailyEditionsMs)) {
+            return;
+        }
+        std::string date = result_.is_undated ? date_text(ledger_.time(), Zone()) : note_.date();
+        if (result_.series.frequency() == "R/P1M" || calendar.months() > 1) {
+            date = date.substr(0, std::string_view("2027-01").size());
+        }
+        for (const auto& edition : recent_) {
+            if (edition.date().starts_with(date) && !is_barred_edition(edition.state())) {
+                result_.same_period_as = edition.number();
+            }
+        }
+    }
+
     // A correction keeps the date of what it corrects, whatever its file is called.
     void describe() {
         const bool adds = is_series() && request_.replaces == 0;
         note_.set_name(file_.name());
-        note_.set_date(request_.date.empty() && adds ? date_in_name(note_.name()) : request_.date);
+        note_.set_date(request_.date.empty() && adds ? date_by_name(note_.name()) : request_.date);
         note_.set_size(file_.size());
         note_.set_note(request_.note);
         note_.set_replaces(request_.replaces);
@@ -339,10 +368,11 @@ class PublishRun {
             result_.refusal = check.refusal;
             return {};
         }
-        if (request_.replaces == 0 && recent_.front().content() == file_.fingerprint()) {
+        if (const auto same =
+                std::ranges::find(recent_, file_.fingerprint(), &api::Edition::content);
+            request_.replaces == 0 && same != recent_.end()) {
             check.findings.push_back(session_.say("The file has the same bytes as edition {0}.",
-                                                  "该文件与第 {0} 版完全相同。",
-                                                  recent_.front().number()));
+                                                  "该文件与第 {0} 版完全相同。", (*same).number()));
         }
         const bool withholds_names = is_personal || found.layout.hides_names() ||
                                      (known.latest && known.latest->result.layout.hides_names());
@@ -434,6 +464,7 @@ class PublishRun {
     // A job that is refused every hour would fill the regulator's journal. A trial takes neither cosigners nor a delivery key.
     Status try_out(const wire::Operation& operation) {
         if (is_server_ || !request_.also.empty()) {
+            note_equal_date();
             return {};
         }
         SANQUAN_TRY_ASSIGN(auto answer, load_trial({operation}));

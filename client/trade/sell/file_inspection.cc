@@ -181,19 +181,6 @@ std::string unexplained_text(const Language& language,
         shell_word(visible(columns.front().label()) + language.say("=REASON", "=理由")));
 }
 
-std::vector<inspect::Column> expected_columns(const inspect::Inspection& file) {
-    std::vector<inspect::Column> columns = file.columns;
-    std::erase_if(columns, [](const auto& column) { return column.name == inspect::kNotesColumn; });
-    for (inspect::Column& column : columns) {
-        column.empty = column.identifiers = 0;
-        column.kinds = {};
-        if (column.type == "integer") {
-            column.type = "number";
-        }
-    }
-    return columns;
-}
-
 void warn_of_unread_parts(const Session& session, const std::filesystem::path& file,
                           const inspect::Inspection& result) {
     if (result.skipped_files > 0) {

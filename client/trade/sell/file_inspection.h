@@ -30,9 +30,6 @@ std::vector<inspect::Column> unexplained_columns(const inspect::Inspection& file
 // What these columns hold, and the option that explains them. There is at least one.
 std::string unexplained_text(const Language& language, const std::vector<inspect::Column>& columns);
 
-// The columns that later editions should have. A column of whole numbers may get decimals.
-std::vector<inspect::Column> expected_columns(const inspect::Inspection& file);
-
 // The columns without the names of their tables, each name once.
 std::vector<inspect::Column> without_tables(const std::vector<inspect::Column>& columns);
 

@@ -11,6 +11,7 @@
 #include "client/support/quota_trial.h"
 #include "client/support/read_file.h"
 #include "client/support/visible.h"
+#include "client/trade/column_changes.h"
 #include "client/trade/edition_layout.h"
 #include "client/trade/sell/file_inspection.h"
 #include "client/trade/sell/sale_quotas.h"

@@ -136,6 +136,19 @@ bool is_left_to_seller(const SaleWay& way) {
     return true;
 }
 
+// A series hardly begins with a file that is years old, so such digits are rather a station's number.
+std::string first_date_in_name(const Sale& sale, const std::string& name, TimeMs now) {
+    constexpr std::uint64_t kNearMs = 2 * 365ULL * 86'400'000;
+    const std::string& frequency = sale.terms.frequency;
+    const bool is_slower = frequency == "R/P3M" || frequency == "R/P6M" || frequency == "R/P1Y";
+    const std::uint64_t months = frequency == "R/P1M" ? 1 : 0;
+    const std::string date = period_in_name(name, is_slower ? 3 : months);
+    const bool is_near =
+        date >= date_text(TimeMs{now.value - std::min(now.value, kNearMs)}, Zone()) &&
+        date <= date_text(TimeMs{now.value + kNearMs}, Zone());
+    return is_near ? date : date_in_name(name);
+}
+
 }  // namespace
 
 Status read_series_terms(const Session& session, const SellingParty& party, Sale& sale) {
@@ -231,7 +244,7 @@ void note_first_edition(const Session& session, TimeMs now, Sale& sale) {
     }
     if (sale.options.first_content.text != content) {
         const std::string name = sold_path(sale).filename().string();
-        const std::string date = date_in_name(name);
+        const std::string date = first_date_in_name(sale, name, now);
         const bool fits = name.size() <= kSoldFileNameBytesMax && visible(name) == name &&
                           name.find('\\') == std::string::npos;
         sale.options.first_content.set(content);

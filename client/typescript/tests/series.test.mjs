@@ -161,6 +161,7 @@ test("the follower renews within its limit", async (context) => {
   const [{ get }, balance] = [Session.prototype, (await buyer.balances.get()).minor];
   for (const [code, route, change] of [
     ["SERIES_OVERDUE", "/editions", (answer) => (answer.series.overdue = true)],
+    ["PROMISE_CHANGED", "/holdings", (answer) => (answer.holdings[0].renewal_stop = "PROMISE_CHANGED")],
     ["GRANT_REVOKED", "/access", (answer) => (answer.code = "GRANT_REVOKED")],
     ["ORDER_DISPUTED", "/orders/", (answer) => (answer.deposit.status = "DEPOSIT_DISPUTED")],
   ]) {

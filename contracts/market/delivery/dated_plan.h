@@ -27,6 +27,7 @@ class DatedPlan {
     [[nodiscard]] std::uint64_t plain_deadline(const ReadView& view, TimeMs dated) const;
     // The same with the time that stops have added; kUntilDecided during a stop without an end.
     [[nodiscard]] std::uint64_t deadline(const ReadView& view, TimeMs dated) const;
+    [[nodiscard]] std::uint64_t lag_ms() const { return lag_ms_; }
 
   private:
     Shared<wire::OrderAccountRecord> account_;

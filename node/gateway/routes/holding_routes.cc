@@ -15,6 +15,7 @@
 #include "node/gateway/views/host_access.h"
 #include "node/gateway/views/listing.h"
 #include "node/gateway/views/present_time.h"
+#include "node/gateway/views/renewal_view.h"
 
 namespace sanquan::node {
 namespace {
@@ -51,6 +52,9 @@ Result<Answer> show_holding(const RouteContext& context, const Call& call, const
     SANQUAN_TRY(load_asset(state, asset));
     Page page{stamp_of(state), {}, {}, 1};
     if (ShownHolder shown = own_holding(state, context, call, asset, viewer)) {
+        const auto block = present_block(state, context.ledger.chain(), call);
+        add_renewal_advice(context.ledger, *state.view, contracts::question_context(block),
+                           std::string(shown->at("renews").as_string()), shown->as_object());
         page.items.push_back(*std::move(shown));
     }
     return holders_answer("holdings", std::move(page));

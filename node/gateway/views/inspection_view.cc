@@ -4,6 +4,8 @@
 #include <array>
 #include <boost/json/parse.hpp>
 #include <cstdint>
+#include <optional>
+#include <set>
 #include <string_view>
 #include <utility>
 
@@ -15,8 +17,10 @@
 #include "contracts/rights/asset_records.h"
 #include "contracts/rights/editions.h"
 #include "ledger/model/asset_code.h"
+#include "ledger/model/policy_keys.h"
 #include "ledger/model/state_keys.h"
 #include "node/gateway/views/statement_access.h"
+#include "node/index/state_range.h"
 
 namespace sanquan::node {
 namespace {
@@ -240,6 +244,21 @@ Bytes file_before_desensitising(const ReadView& view, const std::string& code,
                : Bytes();
 }
 
+// BOUND: every edition adds an inspection to the asset's statements, so this is two years of hours.
+constexpr std::size_t kSearchedStatementsMax = 20'000;
+
+// Sheets are often named after their day, and descriptions promise nothing.
+std::set<std::pair<std::string, std::string>> promised_names_and_types(
+    const wire::StatementRecord& promise) {
+    const json::value parsed = joined_details(promise);
+    const SignedDetail all = SignedDetail(&parsed).of("columns");
+    std::set<std::pair<std::string, std::string>> columns;
+    for (std::size_t i = 0; i < all.items().size(); ++i) {
+        columns.emplace(all.at(i).at(0).text(), all.at(i).at(1).text());
+    }
+    return columns;
+}
+
 void add_column_promise(const StateSnapshot& state, const Bytes& subject, json::object& shown) {
     const auto promise =
         contracts::statement_in_force(*state.view, state.time, {kPromiseForm, subject});
@@ -256,6 +275,37 @@ void add_column_promise(const StateSnapshot& state, const Bytes& subject, json::
 }
 
 }  // namespace
+
+bool has_changed_columns(const LedgerService& ledger, const std::string& code, TimeMs since) {
+    const Bytes subject = keys::asset(code);
+    const StateSnapshot state = ledger.state();
+    const auto present =
+        contracts::statement_in_force(*state.view, state.time, {kPromiseForm, subject});
+    if (present && present->made_ms() < since.value) {
+        return false;
+    }
+    const StateRange links =
+        read_range(ledger, keys::statement_of(subject, ""), {}, kSearchedStatementsMax);
+    wire::StatementRecord then;
+    for (const auto& record : links.records) {
+        wire::StatementLinkRecord link;
+        const auto one = link.ParseFromString(record.second) && link.form() == kPromiseForm
+                             ? contracts::find_statement(*links.state.view, link.statement())
+                             : std::nullopt;
+        const auto lasted = [&](std::uint64_t end_ms) {
+            return end_ms == 0 || end_ms >= since.value;
+        };
+        if (one && then.made_ms() <= one->made_ms() && one->made_ms() < since.value &&
+            lasted(one->ended_ms()) && lasted(one->terms().valid_until_ms())) {
+            then = *one;
+        }
+    }
+    const auto promised = promised_names_and_types(then);
+    if (promised.empty()) {
+        return present && links.records.size() == kSearchedStatementsMax;
+    }
+    return !present || promised != promised_names_and_types(*present);
+}
 
 void add_inspections(const StateSnapshot& state, const std::string& code, ByteView file,
                      const MaybeViewer& viewer, json::object& holder) {

@@ -16,4 +16,7 @@ void add_inspections(const StateSnapshot& state, const std::string& code, ByteVi
 void add_related_inspections(const StateSnapshot& state, const std::string& code,
                              boost::json::object& holder);
 
+// Whether columns were promised at that time, and others or none are promised now.
+bool has_changed_columns(const LedgerService& ledger, const std::string& code, TimeMs since);
+
 }  // namespace sanquan::node

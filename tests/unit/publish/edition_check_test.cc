@@ -4,6 +4,7 @@
 #include <string>
 #include <utility>
 
+#include "client/trade/column_changes.h"
 #include "client/trade/sell/file_inspection.h"
 #include "tests/support/catch.h"
 

@@ -24,6 +24,26 @@ TEST_CASE("a file's name gives its date and the name of its series", "[sell]") {
     }
 }
 
+TEST_CASE("a series of months or quarters reads those in a file's name", "[sell]") {
+    for (const auto& [name, months, date] : {std::tuple{"report-202703.csv", 1U, "2027-03"},
+                                             {"report-202703.csv", 0U, ""},
+                                             {"report-202713.csv", 1U, ""},
+                                             {"1202703.csv", 1U, ""},
+                                             {"report-2027-03-31.csv", 3U, "2027-03-31"},
+                                             {"Sales March 2027.xlsx", 1U, "2027-03"},
+                                             {"2027-market.csv", 1U, ""},
+                                             {"gdp-2027Q1.csv", 3U, "2027-03"},
+                                             {"gdp-2027Q1.csv", 1U, ""},
+                                             {"q4_2026.csv", 3U, "2026-12"},
+                                             {"faq4-2026.csv", 3U, ""},
+                                             {"2027-Q5.csv", 3U, ""},
+                                             {"2027年2季度.csv", 3U, "2027-06"},
+                                             {"产值2027年第三季度.csv", 3U, "2027-09"}}) {
+        CAPTURE(name);
+        CHECK(period_in_name(name, months) == date);
+    }
+}
+
 TEST_CASE_METHOD(SaleWorld, "a series is sold as a subscription with its first edition", "[sell]") {
     files = {write_file("rain-2027-01-07.csv", "Thursday,1 mm")};
     const Sale sale = put_on_sale({{"updates", "daily"}, {"history", "90d"}, {"plan", "month"}});

@@ -97,12 +97,13 @@ async def optional_holding(session: Session, asset: str) -> Holding | None:
     return await AsyncHoldings(session).get(asset) if await session.has_editions() else None
 
 
-async def running_licences(session: Session, asset: str) -> list[HeldLicence]:
-    """Oldest first."""
+async def running_licences(session: Session, asset: str, *, for_downloads: bool = False) -> list[HeldLicence]:
+    """Oldest first. A subscription allows downloads for a while after its end."""
     if not await session.has_editions():
         return []
     answer = await session.get(answers.HoldingPage, "/v1/holdings", asset=asset)
     # A licence that was settled a moment ago has begun, even if our clock is slow.
     now = time_of(str(max(await session.now_ms(), int(answer["stamp"]["time_ms"]))))
-    licences = (_read_licence(raw) for holding in answer["holdings"] if holding["asset"] == asset for raw in holding["licences"])
-    return [licence for licence in licences if licence.start <= now < licence.until]
+    licences = (raw for holding in answer["holdings"] if holding["asset"] == asset for raw in holding["licences"])
+    return [_read_licence(raw) for raw in licences
+            if time_of(raw["from_ms"]) <= now < time_of(raw["until_ms"]) or (for_downloads and "downloads_until_ms" in raw)]

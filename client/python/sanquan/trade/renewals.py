@@ -84,12 +84,16 @@ async def _choose_plan(session: Session, holding: Holding, last: Order, name: st
     return found[0]
 
 
-async def _check_renewable_unasked(session: Session, last: Order) -> None:
+async def _check_renewable_unasked(session: Session, holding: Holding, last: Order) -> None:
     """Nobody watches a follower, so only the buyer may decide to pay again after something has gone wrong."""
     advice = "so it is not renewed automatically; `renew` still does that"
     require(not last.deposit or last.deposit.status != "DISPUTED", "ORDER_DISPUTED", f"order {last.id} is disputed, {advice}")
     access = await session.get(answers.AccessAnswer, "/v1/access", grant=last.grant)
     require(access["code"] != "GRANT_REVOKED", "GRANT_REVOKED", f"licence {last.grant} is revoked, {advice}")
+    if stop := holding.raw.get("renewal_stop"):
+        raise SanquanError(stop, f"series {last.asset} no longer comes as it was ordered, {advice}")
+    if holding.raw.get("renews_while_overdue"):
+        return
     series = await AsyncEditions(session).series(last.asset)
     require(not series.overdue, "SERIES_OVERDUE", f"series {last.asset} has been overdue since {series.due}, {advice}")
 
@@ -108,7 +112,7 @@ async def next_renewal(session: Session, asset: str, wish: RenewalWish) -> Order
         require(placed.asset == asset, "REFERENCE_USED", f"{reference!r} belongs to an order of another asset")
         return placed
     if wish.due:
-        await _check_renewable_unasked(session, last)
+        await _check_renewable_unasked(session, holding, last)
     known = await AsyncListings(session).get(last.listing)
     is_same_wish = wish.plan in (None, known.id, known.plan and known.plan.name)
     if is_same_wish and not wish.reference and not wish.due and await _is_unused_renewal(session, holding, last):

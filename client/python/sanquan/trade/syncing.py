@@ -80,7 +80,7 @@ class FolderPass:
         return update
 
     async def _find_licences(self) -> None:
-        self._grants = [licence.grant for licence in reversed(await running_licences(self._session, self._asset))]
+        self._grants = [licence.grant for licence in reversed(await running_licences(self._session, self._asset, for_downloads=True))]
         if not self._grants:
             access = await AccessFinder(self._session).find(self._asset)
             check_access(access, self._asset)

@@ -80,7 +80,7 @@ export class FolderPass {
 
   private async findLicences(): Promise<void> {
     const { session, asset } = this;
-    this.grants = (await runningLicences(session, asset)).map(({ grant }) => grant).reverse();
+    this.grants = (await runningLicences(session, asset, { forDownloads: true })).map(({ grant }) => grant).reverse();
     if (this.grants.length > 0) return;
     const access = await new AccessFinder(session).find(asset);
     checkAccess(access, asset);

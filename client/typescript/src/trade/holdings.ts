@@ -109,14 +109,19 @@ export async function optionalHolding(session: Session, asset: string): Promise<
   return (await session.hasEditions()) ? new Holdings(session).get(asset) : undefined;
 }
 
-/** Oldest first. */
-export async function runningLicences(session: Session, asset: string): Promise<HeldLicence[]> {
+/** Oldest first. A subscription allows downloads for a while after its end. */
+export async function runningLicences(
+  session: Session,
+  asset: string,
+  { forDownloads = false } = {},
+): Promise<HeldLicence[]> {
   if (!(await session.hasEditions())) return [];
   const { holdings, stamp } = await session.get<api.HoldingPage>("/v1/holdings", { asset });
   // A licence that was settled a moment ago has begun, even if our clock is slow.
   const now = Math.max(await session.client.ledgerTime(), Number(stamp.time_ms));
-  const licences = holdings.filter((one) => one.asset === asset).flatMap((one) => one.licences.map(readLicence));
-  return licences.filter(({ start, until }) => start.getTime() <= now && now < until.getTime());
+  const runs = (raw: api.HeldLicence) => Number(raw.from_ms) <= now && now < Number(raw.until_ms);
+  const licences = holdings.filter((one) => one.asset === asset).flatMap((one) => one.licences);
+  return licences.filter((raw) => runs(raw) || (forDownloads && raw.downloads_until_ms !== undefined)).map(readLicence);
 }
 
 // Released programs import this name from here.

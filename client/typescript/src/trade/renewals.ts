@@ -59,11 +59,18 @@ async function choosePlan(session: Session, holding: Holding, last: Order, name?
 }
 
 /** Nobody watches a follower, so only the buyer may decide to pay again after something has gone wrong. */
-async function checkRenewableUnasked(session: Session, { id, asset, grant, deposit }: Order): Promise<void> {
+async function checkRenewableUnasked(
+  session: Session,
+  { raw }: Holding,
+  { id, asset, grant, deposit }: Order,
+): Promise<void> {
   const advice = "so it is not renewed automatically; `renew` still does that";
   check(deposit?.status !== "DISPUTED", "ORDER_DISPUTED", `order ${id} is disputed, ${advice}`);
   const { code } = await session.get<api.AccessAnswer>("/v1/access", { grant });
   check(code !== "GRANT_REVOKED", "GRANT_REVOKED", `licence ${grant} is revoked, ${advice}`);
+  const stop = raw.renewal_stop ?? "";
+  check(!stop, stop, `series ${asset} no longer comes as it was ordered, ${advice}`);
+  if (raw.renews_while_overdue) return;
   const { overdue, due } = await new Editions(session).series(asset);
   check(!overdue, "SERIES_OVERDUE", `series ${asset} has been overdue since ${due?.toISOString()}, ${advice}`);
 }
@@ -87,7 +94,7 @@ export async function nextRenewal(
     : await renewalOf(session, renews);
   check(!placed || placed.asset === asset, "REFERENCE_USED", `"${reference}" belongs to an order of another asset`);
   if (placed) return { placed };
-  if (due) await checkRenewableUnasked(session, last);
+  if (due) await checkRenewableUnasked(session, holding, last);
   const known = await new Listings(session).get(last.listing);
   const isSameWish = [undefined, known.id, known.plan?.name].includes(options.plan);
   if (isSameWish && !options.reference && !due && (await isUnusedRenewal(session, holding, last)))

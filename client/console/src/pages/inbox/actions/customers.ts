@@ -35,6 +35,7 @@ export function customerActions(task: Subject): Record<string, () => Action[]> {
     'agreed-price': () => [seeOffer(subject)],
     'months-due': () => [settleDeposit(subject)],
     publish: () => [publishEdition(asset)],
+    'fill-periods': () => [publishEdition(asset)],
     'series-overdue': () => [complain(subject)],
     'review-edition': () => reviewEdition(asset, edition),
     'decide-edition': () => decideEditionAppeal(asset, edition),
@@ -46,12 +47,13 @@ export function customerLink(task: Subject): string | undefined {
   const { kind, subject, asset } = task;
   if (['holding-ends', 'trial-ends', 'package-low', 'months-due', 'series-overdue'].includes(kind))
     return link('order', subject);
+  if (kind === 'periods-missed' || kind === 'periods-refilled') return link('order', subject);
   if (['listing-replaced', 'listing-gone', 'renewals-barred'].includes(kind)) return link('product', subject);
   if (kind === 'extend-right') return link('product', asset, { tab: 'sale' });
   if (kind === 'holding-lapses') return link('purchases');
   if (kind === 'private-offer' || kind === 'agreed-price') return link('purchases', 'offers');
   if (kind === 'files-missing' || kind === 'hosted-files-missing') return link('product', asset, { tab: 'sale' });
-  if (editionOf(task) || ['publish', 'corrected', 'undeliverable'].includes(kind))
+  if (editionOf(task) || ['publish', 'fill-periods', 'filled-late', 'corrected', 'undeliverable'].includes(kind))
     return link('product', asset, { tab: 'record' });
   return undefined;
 }
