@@ -1957,6 +1957,23 @@ paths:
                       may_resolve: {type: boolean, description: "The caller can decide the complaint alone"}
                       may_refer: {type: boolean, description: "The caller can take the complaint to the stand-ins"}
                       may_withdraw: {type: boolean, description: "The caller can take the complaint back"}
+                      concession:
+                        title: Concession
+                        description: What the caller's own `resolve_complaint` with `refund` would pay. Only for the seller, from rules version 6
+                        type: object
+                        required: [refund, kept]
+                        properties:
+                          refund: {$ref: "#/components/schemas/Money"}
+                          kept:
+                            description: What the caller pays to each other owner that does not cosign
+                            type: array
+                            items:
+                              title: KeptPart
+                              type: object
+                              required: [organisation, money]
+                              properties:
+                                organisation: {type: string}
+                                money: {$ref: "#/components/schemas/Money"}
                       referred: {type: boolean}
                       on_silence: {type: string, enum: [BUYER_REFUNDED, SELLER_PAID, RULING_STANDS, DECISION_AWAITED], description: "What follows if nobody acts"}
                       decision_deadline_ms: {$ref: "#/components/schemas/Number64", description: "Without a ruling by then, the buyer can take the price back, or the seller of a sealed order is paid"}
@@ -1988,7 +2005,7 @@ paths:
                       type: object
                       required: [kind, command]
                       properties:
-                        kind: {type: string, examples: [complain, refer-complaint, withdraw-complaint, settle, cancel, settle-deposit, appeal]}
+                        kind: {type: string, examples: [complain, refer-complaint, withdraw-complaint, concede, settle, cancel, settle-deposit, appeal]}
                         command: {type: string}
                   hold:
                     title: PriceHold

@@ -18,10 +18,10 @@
 #include "contracts/rights/asset_records.h"
 #include "contracts/rights/delivery_stops.h"
 #include "contracts/rights/earlier_content.h"
-#include "contracts/rights/succession.h"
-#include "contracts/rights/use_chain.h"
 #include "contracts/rights/editions.h"
 #include "contracts/rights/grant_chain.h"
+#include "contracts/rights/succession.h"
+#include "contracts/rights/use_chain.h"
 
 namespace sanquan::contracts::questions {
 namespace {

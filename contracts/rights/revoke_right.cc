@@ -14,8 +14,8 @@
 #include "contracts/rights/majority.h"
 #include "contracts/rights/paid.h"
 #include "contracts/rights/pledges.h"
-#include "ledger/model/asset_code.h"
 #include "contracts/rights/price_setters.h"
+#include "ledger/model/asset_code.h"
 
 namespace sanquan::contracts {
 

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "contracts/core/checks.h"
+#include "contracts/market/disputes/concession.h"
 #include "contracts/market/ownership/ownership_orders.h"
 #include "contracts/money/balances.h"
 #include "contracts/rights/asset_records.h"
@@ -16,7 +17,6 @@
 #include "ledger/codec/holding.pb.h"
 #include "ledger/codec/split.pb.h"
 #include "ledger/codec/state_content.pb.h"
-#include "contracts/market/disputes/concession.h"
 
 namespace sanquan::contracts {
 namespace {
@@ -256,8 +256,8 @@ std::map<std::string, Amount> costs_of_key(Passage& passage, Overlay::Position s
         const ClaimsGivenUp claims{party, key_id, costs};
         claims.add_concession(passage);
         const Verdict counted =
-            pass_each_of<tables::Refund, tables::Hearing, tables::Meter, tables::Grant>(
-                passage, claims);
+            pass_each_of<tables::Refund, tables::Hearing, tables::Meter, tables::Grant>(passage,
+                                                                                        claims);
         SANQUAN_ASSERT(counted.passed());
     }
     std::erase_if(costs, [](const auto& cost) { return cost.second.is_zero(); });

@@ -3,6 +3,7 @@
 #include <cstddef>
 
 #include "contracts/market/disputes/arbiters.h"
+#include "contracts/market/disputes/concession.h"
 #include "contracts/market/disputes/disputes.h"
 #include "contracts/market/market_rules.h"
 #include "contracts/money/deposit_records.h"
@@ -31,6 +32,14 @@ bool may_take_price_back(const ReadView& view, const contracts::Context& now,
     operation.mutable_cancel_order()->set_order(order.id());
     return now.sender == order.buyer() && order.has_price() &&
            steps::would_be_done(view, now, operation);
+}
+
+// Carrying such a ruling out costs the seller less than agreeing would.
+bool is_refund_final(const ReadView& view, const contracts::Context& now,
+                     const wire::OrderRecord& order) {
+    const auto ruling = pending_ruling(view, now, order);
+    return ruling && now.time >= ruling->final_from &&
+           ruling->refund_basis_points == kBasisPointsWhole;
 }
 
 // An appeal is offered only to a side that has lost something.
@@ -79,6 +88,9 @@ std::vector<Remedy> remedies_for(const ReadView& view, const contracts::Context&
     if (contracts::is_disputed(view, order)) {
         offer(may_refer(view, now, order).passed(), "refer-complaint", " --reason REASON");
         offer(may_withdraw_complaint(view, now, order), "withdraw-complaint", "");
+        if (may_concede(view, now, order) && !is_refund_final(view, now, order)) {
+            remedies.push_back({"concede", "sanquan refund " + order.id() + " --agree"});
+        }
     } else if (has_deposit || order.status() == wire::DELIVERED) {
         offer(may_complain(view, now, order), "complain", " --reason REASON --evidence DIGEST");
     }

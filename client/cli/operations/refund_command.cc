@@ -1,6 +1,7 @@
-// `sanquan refund`: a seller gives back some of a settled order's price.
+// `sanquan refund`: a seller gives back some of a settled order's price, or agrees with a complaint.
 //
 // The reference comes from the order and the sum, so a repeat pays nothing, whichever program made the refund.
+#include <algorithm>
 #include <boost/json/object.hpp>
 #include <memory>
 #include <string>
@@ -28,6 +29,7 @@ struct RefundFlags {
     std::string money;
     std::string reason;
     std::string reference;
+    bool agrees = false;
     bool yes = false;
     SendOptions sending;
 };
@@ -117,6 +119,86 @@ void show_earlier_refund(const Context& context, const RefundFlags& flags,
                            value_text(context, "refunded", given)));
 }
 
+bool is_refund_confirmed(Context& context, const RefundFlags& flags, const std::string& sum,
+                         const std::string& buyer) {
+    if (flags.yes || !flags.sending.out.empty() || !can_ask(context) ||
+        ask_yes(context.say("Give {0} back to {1}? This cannot be undone.",
+                            "向{1}退款 {0}？此操作不可撤销。", sum, buyer))) {
+        return true;
+    }
+    context.warn(context.say("Nothing was signed.", "未作任何签名。"));
+    context.exit = ExitCode::kRefused;
+    return false;
+}
+
+Status check_concedable(const Context& context, const RefundFlags& flags,
+                        const api::OrderAnswer& answer) {
+    const std::string command =
+        "sanquan trade show " + flags.order + flag_with("as", flags.sending.as);
+    if (!answer.has_hearing()) {
+        return fail(Code::kOrderStatus,
+                    context.say("this order has no open complaint; see `{0}`",
+                                "该订单没有未了结的投诉；请查看 `{0}`", command));
+    }
+    if (!answer.hearing().has_concession()) {
+        return fail(
+            Code::kNotTheSeller,
+            context.say("only the present seller can agree with a complaint, and only from "
+                        "rules version 6 on; see `{0}`",
+                        "只有现任卖方可以认可投诉，且需要第 6 版规则；请查看 `{0}`", command));
+    }
+    if (!flags.money.empty()) {
+        return fail(
+            Code::kOrderStatus,
+            context.say(
+                "agreeing with a complaint returns the whole sum, so leave out "
+                "--money. To return a part, ask the buyer to withdraw its complaint first",
+                "认可投诉即退还全部争议款项，请去掉 --money。如只退一部分，须先由买方撤回投诉"));
+    }
+    return {};
+}
+
+Status run_concession(Context& context, const RefundFlags& flags, const api::OrderAnswer& answer) {
+    SANQUAN_TRY(check_concedable(context, flags, answer));
+    SANQUAN_TRY_ASSIGN(const auto* profile, context.profile());
+    const api::Concession concession = answer.hearing().concession();
+    for (const auto& part : concession.kept()) {
+        const auto is_this_owner = [&](const std::string& signer) {
+            return profile->organisation_id(signer) == part.organisation();
+        };
+        if (std::ranges::none_of(flags.sending.also, is_this_owner)) {
+            context.warn(
+                context.say("You pay {0} its part of {1} from your own balance, unless it cosigns "
+                            "(--also {2}).",
+                            "{0}应得的 {1} 由本方余额支付，除非其共同签名（--also {2}）。",
+                            context.directory().organisation(part.organisation()),
+                            value_text(context, "money", part.money().json()),
+                            shell_word(part.organisation())));
+        }
+    }
+    const std::string sum = value_text(context, "money", concession.refund().json());
+    const std::string buyer = context.directory().organisation(answer.order().buyer());
+    if (!is_refund_confirmed(context, flags, sum, buyer)) {
+        return {};
+    }
+    wire::Operation operation;
+    wire::ResolveComplaint& decision = *operation.mutable_resolve_complaint();
+    decision.set_order(flags.order);
+    decision.set_refund(true);
+    decision.set_reason(flags.reason.empty()
+                            ? std::string(context.say("The seller agrees.", "卖方认可投诉。"))
+                            : flags.reason);
+    SendOptions sending = flags.sending;
+    sending.remark = [&](const std::string& order) {
+        return Remark{
+            {{"order", order}},
+            context.say(
+                "{1} got {0} back. The case is closed, and this order gives no licence any more.\n",
+                "已向{1}退款 {0}。争议已了结，该订单不再提供许可。\n", sum, buyer)};
+    };
+    return send_operation(context, operation, sending);
+}
+
 Status run_refund(Context& context, const RefundFlags& flags) {
     SANQUAN_TRY_ASSIGN(const auto* profile, context.profile());
     const std::string seller = profile->organisation_id(flags.sending.as);
@@ -124,6 +206,11 @@ Status run_refund(Context& context, const RefundFlags& flags) {
     SANQUAN_TRY_ASSIGN(const auto answer,
                        api::OrderAnswer::read(get_page(
                            ledger, "/v1/market/orders/" + client::percent_encode(flags.order))));
+    // A deposit can also be refunded while its complaint goes on, so there the seller must say which it means.
+    if (flags.agrees || (answer.order().status() == api::OrderStatus::kComplained &&
+                         answer.hearing().has_concession())) {
+        return run_concession(context, flags, answer);
+    }
     SANQUAN_TRY(check_refundable(context, flags, seller, answer));
     SANQUAN_TRY_ASSIGN(const wire::Operation operation, make_refund(context, flags, answer));
     SANQUAN_TRY_ASSIGN(const bool is_repeat, was_refunded_before(ledger, flags, seller, operation));
@@ -133,11 +220,11 @@ Status run_refund(Context& context, const RefundFlags& flags) {
     }
     const std::string sum = value_text(context, "money", to_json(operation.refund_order().money()));
     const std::string buyer = context.directory().organisation(answer.order().buyer());
-    if (!flags.yes && flags.sending.out.empty() && can_ask(context) &&
-        !ask_yes(context.say("Give {0} back to {1}? This cannot be undone.",
-                             "向{1}退款 {0}？此操作不可撤销。", sum, buyer))) {
-        context.warn(context.say("Nothing was signed.", "未作任何签名。"));
-        context.exit = ExitCode::kRefused;
+    if (answer.hearing().has_concession()) {
+        context.warn(context.say("This leaves the complaint open. To end it, use --agree instead.",
+                                 "此退款不会了结投诉。如需了结，请改用 --agree。"));
+    }
+    if (!is_refund_confirmed(context, flags, sum, buyer)) {
         return {};
     }
     SendOptions sending = flags.sending;
@@ -154,8 +241,8 @@ Status run_refund(Context& context, const RefundFlags& flags) {
 void add_refund_command(Subcommand& app, Context& context) {
     const auto flags = std::make_shared<RefundFlags>();
     auto* command =
-        app.add_command("refund", "Give a buyer back all or part of a settled order's price",
-                        "向买方退还已结算订单的全部或部分价款",
+        app.add_command("refund", "Give a buyer money back, or agree with its complaint",
+                        "向买方退款，或认可其投诉",
                         "sanquan refund ORDER --money 20.00:CNY --reason 'a day was missing' --as "
                         "platform-company");
     command->add_note(
@@ -169,6 +256,9 @@ void add_refund_command(Subcommand& app, Context& context) {
         {"order", &flags->order, "Order id", "订单编号", mandatory()},
         {"--money", &flags->money, "The sum, such as 200.00:CNY (default: all that is left)",
          "退款金额，如 200.00:CNY（默认为全部可退金额）"},
+        {"--agree", &flags->agrees,
+         "Agree with the complaint: return the disputed sum, and end the case and the licence",
+         "认可投诉：退还争议款项，了结争议并终止许可"},
         {"--reason", &flags->reason, "Why; the ledger records it", "理由，记入账本"},
         {"--reference", &flags->reference,
          "Your own reference, for a second refund of the same sum",

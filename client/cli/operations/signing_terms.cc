@@ -164,7 +164,13 @@ std::string burden_lines(const Context& context, const api::SaleTerms& sale) {
     for (const std::string& sentence : burden_sentences(context, sale)) {
         text += term_line(label, sentence);
     }
-    return text.empty() ? term_line(label, context.say("nothing", "无")) : text;
+    if (text.empty()) {
+        text = term_line(label, context.say("nothing", "无"));
+    }
+    for (const std::string& sentence : income_sentences(context, sale)) {
+        text += term_line(context.say("income: ", "收益归属："), sentence);
+    }
+    return text;
 }
 
 }  // namespace

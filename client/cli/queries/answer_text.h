@@ -31,6 +31,9 @@ std::string rights_text(const Context& context, boost::json::object answer);
 // One sentence for each burden that `sale` reports. An older node reports fewer.
 std::vector<std::string> burden_sentences(const Context& context, const api::SaleTerms& sale);
 
+// Which income passes to the buyer, and which does not.
+std::vector<std::string> income_sentences(const Context& context, const api::SaleTerms& sale);
+
 // The whole answer: the terms to name, and then those sentences.
 std::string sale_text(const Context& context, const api::SaleTerms& sale);
 

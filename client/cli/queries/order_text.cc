@@ -28,6 +28,7 @@ constexpr auto kRemedyLeads = std::to_array<RemedyLead>({
      "To withdraw the complaint and let the seller be paid:", "撤回投诉（卖方照常获得价款）："},
     {"refer-complaint", "To ask a stand-in, so that no deadline decides against you:",
      "提请监管方处理（此后本方不因逾期无人裁定而承担不利结果）："},
+    {"concede", "To agree, refund the buyer and end the case:", "认可投诉、退款并了结争议："},
     {"appeal", "To appeal:", "申诉："},
     {"settle", "To settle the order:", "结算订单："},
     {"cancel", "To return the price to the buyer:", "将价款退还买方："},

@@ -74,9 +74,8 @@ void add_right_burdens(const Context& context, const api::SaleTerms& sale, Burde
             context.say("deliveries that will become licences", "已交付的订单，结算后成为许可"));
     }
     if (sale.subscribers_follow()) {
-        list.emplace_back(context.say(
-            "the seller's subscribers, whom the new owner serves for the rest of their price",
-            "卖方的订阅客户：由新所有权人继续交付并取得剩余价款"));
+        list.emplace_back(context.say("the seller's subscribers, whom the new owner must serve",
+                                      "卖方的订阅客户：由新所有权人继续交付"));
     }
 }
 
@@ -131,6 +130,26 @@ std::vector<std::string> burden_sentences(const Context& context, const api::Sal
     return list;
 }
 
+std::vector<std::string> income_sentences(const Context& context, const api::SaleTerms& sale) {
+    std::vector<std::string> list;
+    list.emplace_back(context.say(
+        "The buyer earns the owners' part of later orders, also for products made from this data, "
+        "and of later fees for single uses or calls.",
+        "买方取得此后订单（含以该数据加工的产品）及此后按次使用、调用费用中的所有权人分成。"));
+    if (sale.subscribers_follow()) {
+        list.emplace_back(
+            context.say("If control passes, it also earns the owners' part of the later periods of "
+                        "running subscriptions to this series.",
+                        "控制权转移的，买方还取得本系列现有订阅此后各期的所有权人分成。"));
+    }
+    list.emplace_back(context.say(
+        "It gets nothing else from earlier orders. Prepaid calls, and running subscriptions to "
+        "products made from this data, pay the former owners to their end.",
+        "此前订单的其他价款不归买方：预付的调用费，以及以该数据加工的产品的现有订阅，直至期满仍向原"
+        "所有权人分成。"));
+    return list;
+}
+
 std::string no_data_warning(const Context& context, const api::SaleTerms& sale) {
     return sale.delivery_possible()
                ? context.say(
@@ -159,6 +178,10 @@ std::string sale_text(const Context& context, const api::SaleTerms& sale) {
         text.append("  - ").append(burden).append("\n");
     }
     text += burdens.empty() ? context.say("  nothing\n", "  无\n") : "";
+    text += context.say("income:\n", "收益归属：\n");
+    for (const std::string& sentence : income_sentences(context, sale)) {
+        text.append("  - ").append(sentence).append("\n");
+    }
     return text + paint(context, 'y', no_data_warning(context, sale)) + '\n';
 }
 

@@ -190,6 +190,13 @@ std::string sold_asset_text(const Context& context, const std::string& asset,
         asset, context.directory().organisation(owner));
 }
 
+std::string unsigned_plan_text(const Context& context) {
+    return context.say(
+        "those owners must sign a subscription plan. To send it to their inboxes, run this "
+        "again with --ask-owners",
+        "订阅套餐须经这些所有权人签署。请加 --ask-owners 重新执行，将其送交对方签署");
+}
+
 std::string conflict_text(const Context& context, const trade::SellingParty& party,
                           const std::string& as, const trade::Sale& sale,
                           const trade::SaleConflict& conflict) {
@@ -247,6 +254,8 @@ std::string conflict_text(const Context& context, const trade::SellingParty& par
                 "其他所有权人待签的条件与此不同。请先撤回该待签文件，再加 --again "
                 "重新执行：\n  {0}",
                 "sanquan draft cancel" + flag_with("draft", subject) + reason);
+        case kPlanUnsigned:
+            return unsigned_plan_text(context);
         case kDraftLapsed:
             return context.say("the other owners did not sign; see `sanquan draft show {0}`",
                                "其他所有权人未签署；见 `sanquan draft show {0}`", subject);

@@ -46,6 +46,7 @@ struct SellFlags {
     bool yes = false;
     bool dry_run = false;
     bool again = false;
+    bool asks_owners = false;
     bool is_public = false;
     bool is_trial = false;
     bool extends = false;
@@ -368,6 +369,7 @@ Status sell_files(Context& context, const SellFlags& flags) {
     SANQUAN_TRY_ASSIGN(const auto* profile, context.profile());
     SANQUAN_TRY_ASSIGN(auto party, trade::load_selling_party(context, flags.as));
     party.again = flags.again;
+    party.asks_owners = flags.asks_owners;
     for (const std::string& owner : flags.also) {
         party.also.insert(profile->organisation_id(owner));
     }
@@ -400,6 +402,9 @@ void add_sell_switches(Subcommand& command, SellFlags& flags) {
          "表格的编码（UTF-8、UTF-16、GB18030 可自动识别）", only_with("--table")},
         {"--also", &flags.also, "A co-owner whose key is here; the others get a draft to sign",
          "密钥在本机的共有人；其他共有人将收到待签文件", one_value_each()},
+        {"--ask-owners", &flags.asks_owners,
+         "Ask the owners of a minimum price to sign this subscription plan",
+         "请设定最低价的所有权人签署此订阅套餐"},
         {"--trial", &flags.is_trial, "A plan that each buyer gets once; free without --price",
          "试用套餐，每个买方限一次；不加 --price 即免费"},
         {"--extend", &flags.extends, "Offer it for another year, and extend your right to match",

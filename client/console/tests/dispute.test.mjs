@@ -100,6 +100,20 @@ test('a buyer complains with a screenshot that the office opens', async () => {
   assert.equal(await stage.play('balance', [buyerId]), 10_000);
 });
 
+test('a seller agrees with a complaint, and the owner gives up its part', async () => {
+  const order = await stage.play('order', [buyerId, listing]);
+  await stage.play('do', [SELLER, 'deliver'], { order, delivered: evidence });
+  await stage.play('do', [buyerId, 'complain'], { order, reason: 'April is missing.', evidence });
+  await seller.visit(`dispute/${order}`);
+  await seller.click('Agree and refund');
+  await seller.sees('You pay');
+  await stage.shot(seller.page, 'desk-concede');
+  await seller.submit({ 'The other owners’ parts': { option: 'ask' }, Reason: 'It is.' });
+  const owner = await openDesk(stage, ownerId);
+  await turn(owner, 'inbox', 'Read the draft');
+  assert.equal(await stage.play('balance', [buyerId]), 10_000);
+});
+
 test('a panel reads the case and rules in yuan, and the leading group hears the appeal', async () => {
   const order = await stage.play('order', [buyerId, listing]);
   const opine = (member, value) =>

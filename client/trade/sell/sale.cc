@@ -33,6 +33,8 @@ Code code_of_conflict(SaleConflict::Kind kind) {
         case kOperatorsListing:
         case kOtherDraft:
             return Code::kTermsFixed;
+        case kPlanUnsigned:
+            return Code::kBelowLeastPrice;
         case kListingNotShown:
             return Code::kListingStatus;
         case kWhichPlan:

@@ -41,7 +41,8 @@ struct SellingParty {
     std::string host = {};    // that delivers for it; `server` is then the host's
     bool has_rules_6 = true;  // earlier rules know no provision
     std::set<std::string> hosted =
-        {};  // the assets that its host had when a run of `provide` began
+        {};                    // the assets that its host had when a run of `provide` began
+    bool asks_owners = false;  // those of a minimum price may be sent a draft
 };
 
 constexpr std::uint64_t kAllHistory = std::numeric_limits<std::uint64_t>::max();
@@ -127,6 +128,7 @@ struct SaleConflict {
         kOperatorsGrant,    // `subject` fixes another price or share
         kOperatorsListing,  // only the operator can change it
         kOtherDraft,        // `subject` asks the co-owners for other terms
+        kPlanUnsigned,      // the owners of a minimum price must sign the subscription
         kDraftLapsed,       // the co-owners did not sign `subject`
         kListingEnded,      // `subject`
         kListingNotShown,   // `subject` has taken the place of the one that the user saw

@@ -361,6 +361,7 @@ Result<SaleMoves> Selling::moves_of(Sale& sale) {
         sale.stop_at(*moves.conflict);
         return SaleMoves();
     }
+    SANQUAN_TRY(add_price_setters(ledger_, party_, sale, moves));
     if (!std::ranges::includes(party_.also, moves.co_owners)) {
         SANQUAN_TRY(ask_co_owners(ledger_, party_, sale, moves));
     }

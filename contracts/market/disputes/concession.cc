@@ -83,7 +83,8 @@ Verdict check_concession(const ReadView& view, const Context& context,
     for (const auto& [payee, part] : kept) {
         cost = *cost.plus(part);
     }
-    Verdict funds = require_funds(after, context.sender, make_money(order.price().currency(), cost));
+    Verdict funds =
+        require_funds(after, context.sender, make_money(order.price().currency(), cost));
     if (funds.refused()) {
         funds.refusal().would_pass.push_back(fact("signature_of", kept.begin()->first));
     }

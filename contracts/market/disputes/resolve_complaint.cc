@@ -11,12 +11,12 @@
 #include "contracts/core/rules.h"
 #include "contracts/market/deposits/escrow.h"
 #include "contracts/market/disputes/arbiters.h"
+#include "contracts/market/disputes/concession.h"
 #include "contracts/market/disputes/disputes.h"
 #include "contracts/market/market_rules.h"
+#include "contracts/rights/price_setters.h"
 #include "contracts/rights/succession.h"
 #include "ledger/model/escrow_keys.h"
-#include "contracts/market/disputes/concession.h"
-#include "contracts/rights/price_setters.h"
 
 namespace sanquan::contracts {
 namespace {

@@ -22,6 +22,7 @@
 #include "contracts/rights/asset_rules.h"
 #include "contracts/rights/least_call_price.h"
 #include "contracts/rights/offers.h"
+#include "contracts/rights/price_setters.h"
 #include "contracts/rights/revenue_terms.h"
 #include "contracts/rights/sources.h"
 #include "ledger/base/limits.h"
@@ -29,7 +30,6 @@
 #include "ledger/codec/state_party.pb.h"
 #include "ledger/model/asset_code.h"
 #include "ledger/model/state_keys.h"
-#include "contracts/rights/price_setters.h"
 
 namespace sanquan::contracts {
 namespace {

@@ -222,8 +222,7 @@ Verdict check_holding(const ReadView& view, const Context& context,
     if (orders_an_edition(view, listing, order) && newest_on_sale(view, code) == 0) {
         return refuse(Code::kNoEditionOnSale, {fact("asset", code)});
     }
-    return order.renews().empty() ? kPass
-                                  : check_renewed_order(view, context, listing, order);
+    return order.renews().empty() ? kPass : check_renewed_order(view, context, listing, order);
 }
 
 void join_holding(Overlay& overlay, const wire::OrderRecord& order, wire::HoldingRecord place) {

@@ -1,8 +1,10 @@
 #include "node/gateway/views/hearing_view.h"
 
+#include "contracts/core/checks.h"
 #include "contracts/core/records.h"
 #include "contracts/market/delivery/sealed_orders.h"
 #include "contracts/market/disputes/arbiters.h"
+#include "contracts/market/disputes/concession.h"
 #include "contracts/market/disputes/dispute_steps.h"
 #include "contracts/market/disputes/disputes.h"
 #include "contracts/market/orders/stranded_orders.h"
@@ -28,6 +30,19 @@ const char* result_of_silence(const ReadView& view, const contracts::Context& no
     return contracts::find_seal(view, order.id()) ? "SELLER_PAID" : "BUYER_REFUNDED";
 }
 
+boost::json::object concession_json(const ReadView& view, const contracts::Context& now,
+                                    const wire::OrderRecord& order) {
+    const auto money = [&](Amount amount) {
+        return to_json(contracts::make_money(order.price().currency(), amount));
+    };
+    const contracts::Concession concession = foresee_concession(view, now, order);
+    boost::json::array kept;
+    for (const auto& [owner, part] : concession.kept) {
+        kept.emplace_back(boost::json::object{{"organisation", owner}, {"money", money(part)}});
+    }
+    return {{"refund", money(concession.refund)}, {"kept", std::move(kept)}};
+}
+
 boost::json::object hearing_json(const ReadView& view, const contracts::Context& now,
                                  const wire::OrderRecord& order) {
     const bool has_panels = now.has(contracts::Change::kDisputePanels);
@@ -44,6 +59,9 @@ boost::json::object hearing_json(const ReadView& view, const contracts::Context&
         hearing["referred"] = contracts::is_referred(view, order);
         hearing["may_refer"] = may_refer(view, now, order).passed();
         hearing["may_withdraw"] = reports::may_withdraw_complaint(view, now, order);
+    }
+    if (may_concede(view, now, order)) {
+        hearing["concession"] = concession_json(view, now, order);
     }
     return hearing;
 }

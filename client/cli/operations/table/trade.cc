@@ -156,8 +156,8 @@ OperationEntry resolve_complaint() {
         "order": "ORDER", "refund": true, "reason": "the buyer is right"})";
     return {.sample = {"resolve_complaint", kExchange, "", kExample},
             .command = "resolve-complaint",
-            .about = "Exchange or stand-in: decide a complaint",
-            .about_zh = "交易中心或代行的监管方：裁定投诉",
+            .about = "Exchange or stand-in: decide a complaint. Seller: agree with it",
+            .about_zh = "交易中心或代行的监管方：裁定投诉；卖方：认可投诉",
             .fields = {kOrder,
                        {"refund", "refund", K::kFlag, kMay,
                         "Refund the buyer (default: the order continues)", "退款；省略则订单继续"},

@@ -29,10 +29,7 @@ export function burdensOf(terms: SaleTerms): string[] {
       ),
     terms.open_deliveries && t('尚有已交付而未结算的订单', 'Some delivered orders are not settled'),
     terms.subscribers_follow &&
-      t(
-        '卖方的订阅客户由新所有权人继续交付，剩余价款归新所有权人',
-        'The new owner serves the seller’s subscribers, and earns the rest of their price',
-      ),
+      t('卖方的订阅客户由新所有权人继续交付', 'The new owner serves the seller’s subscribers'),
     terms.sources_basis_points &&
       t(`来源数据的所有权人从每笔收入中分得 ${share}`, `The owners of its sources take ${share} of every price`),
     terms.sources?.some(({ revocable }) => revocable) &&
@@ -41,3 +38,20 @@ export function burdensOf(terms: SaleTerms): string[] {
     terms.former_owner_may_object && t('原所有权人仍可提出异议', 'A former owner can still object'),
   ].filter((burden) => typeof burden === 'string');
 }
+
+/** Which income passes to the buyer, and which does not. */
+export const incomeNotes = (terms: SaleTerms) => [
+  t(
+    '买方取得此后订单（含以该数据加工的产品）及此后按次使用、调用费用中的所有权人分成',
+    'The buyer earns the owners’ part of later orders, also for products made from this data, and of later fees for single uses or calls',
+  ),
+  terms.subscribers_follow &&
+    t(
+      '控制权转移的，买方还取得本系列现有订阅此后各期的所有权人分成',
+      'If control passes, it also earns the owners’ part of the later periods of running subscriptions to this series',
+    ),
+  t(
+    '此前订单的其他价款不归买方：预付的调用费，以及以该数据加工的产品的现有订阅，直至期满仍向原所有权人分成',
+    'It gets nothing else from earlier orders. Prepaid calls, and running subscriptions to products made from this data, pay the former owners to their end',
+  ),
+];

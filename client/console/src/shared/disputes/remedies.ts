@@ -3,6 +3,7 @@ import { t } from '../../frame';
 import { WHOLE, type Case } from '../../frame/refunds';
 import { action, just, primary, withReason, type Action } from '../forms/form';
 import { myId } from '../records/records';
+import { concede } from './concession';
 import { stageOf } from './dispute';
 
 export const hasRemedy = ({ remedies = [] }: Case, name: string) => remedies.some(({ kind }) => kind === name);
@@ -35,6 +36,6 @@ export const carryOut = ({ order: { id: order }, ruling }: Case) =>
   );
 
 export const remedyActions = (found: Case): Action[] =>
-  Object.entries({ 'settle-deposit': settleDeposit, 'refer-complaint': refer, 'withdraw-complaint': withdraw })
+  Object.entries({ 'settle-deposit': settleDeposit, concede, 'refer-complaint': refer, 'withdraw-complaint': withdraw })
     .filter(([kind]) => hasRemedy(found, kind) && !(kind === 'withdraw-complaint' && awaitsPayment(found)))
     .map(([, make]) => make(found.order.id, found.order.buyer === myId()));

@@ -1,7 +1,7 @@
 // An action is a button that asks a few questions and turns the answers into operations.
-import { references, type wire } from '@sanquan/client';
+import { references, type api, type wire } from '@sanquan/client';
 import { shallowRef, type VNode } from 'vue';
-import { askSignIn, ledgerTime, me, money, parseMoney, t, transact, word, type Money } from '../../frame';
+import { askSignIn, ledgerTime, me, money, parseMoney, post, t, transact, word, type Money } from '../../frame';
 import { myId } from '../records/records';
 
 export type Answers = Record<string, string>;
@@ -159,11 +159,22 @@ export const draftOf = (operations: wire.Operation[], signers: string[]): wire.O
   submit_draft: { reference: makeReference(), signers, operations, expires_ms: inDays(DRAFT_DAYS) },
 });
 
+/** The owners of a minimum price sign a subscription plan, and a trial names them. If it fails, the signing dialogue says why. */
+async function priceSetters(operations: wire.Operation[]): Promise<string[]> {
+  if (!operations.some(({ create_listing }) => create_listing?.plan?.subscription)) return [];
+  const trial = await post<api.DryRun>('/v1/transactions:dry-run', { sender: myId(), operations }).catch(
+    () => undefined,
+  );
+  const refusal = trial?.receipt.results.find(({ code }) => code === 'BELOW_LEAST_PRICE');
+  return (refusal?.would_pass ?? []).filter(({ name }) => name === 'signature_of').map(({ value }) => value);
+}
+
 /** Resolves to what the first operation created, or to nothing when the user or the ledger said no. */
 export async function send(form: Form, answers: Answers = {}, shares: Share[] = []) {
   const operations = form.operations(answers, shares);
   if (!operations.length && form.prepare) return { subject: '', isDraft: false }; // `prepare` did all the work.
-  const signers = [...new Set(form.signers?.(answers, shares))].filter((id) => id !== myId()).sort();
+  const needed = [...(form.signers?.(answers, shares) ?? []), ...(await priceSetters(operations))];
+  const signers = [...new Set(needed)].filter((id) => id !== myId()).sort();
   const isDraft = signers.length > 0;
   const sequel = form.sequel && ((subject: string) => form.sequel?.(subject, answers) ?? []);
   const receipt = await (isDraft ? transact([draftOf(operations, signers)]) : transact(operations, { sequel }));

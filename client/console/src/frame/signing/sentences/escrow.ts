@@ -2,7 +2,7 @@
 import { money } from '../../format';
 import { t } from '../../language';
 import { fateOf, isDisputed, outcomeOf, repaidText, ruledIn, sellsOwnership, WHOLE, type Case } from '../../refunds';
-import { hasRules4 } from '../../state';
+import { hasRules4, me } from '../../state';
 import { subscriptionNote } from './customers';
 import type { Wordings } from './deed';
 import { isPaid, readOrder } from './phrases';
@@ -94,6 +94,20 @@ export const escrowWordings = {
   async resolve_complaint({ order, refund: isUpheld }, read) {
     const { title, buyer, held, refund, back, repaid, found } = await readRefund(order, read);
     const complaint = t(`${buyer}对${title}的投诉`, `the complaint by ${buyer} about ${title}`);
+    if (isUpheld && (read.actor === found.order.seller || (read.actor === me.value?.id && found.hearing?.concession)))
+      return {
+        does: t(`认可${complaint}`, `agree with ${complaint}`) + refund,
+        notes: [
+          t('争议就此了结，该订单不再提供许可', 'This closes the case, and the order gives no licence any more'),
+          found.hearing?.concession?.kept.length !== 0 &&
+            t(
+              '共同签署的所有权人放弃其分成；其余所有权人的分成由卖方从自己的余额支付',
+              'An owner that signs too gives up its part. The seller pays any other owner’s part from its own balance',
+            ),
+          repaid && repaidText(repaid),
+        ],
+        money: back,
+      };
     const appeal =
       hasRules4() &&
       t(

@@ -1,6 +1,6 @@
 // Deposits, pay-outs, mandates and sales of ownership.
 import type { api, decoded } from '@sanquan/client';
-import { burdensOf, type SaleTerms } from '../../burdens';
+import { burdensOf, incomeNotes, type SaleTerms } from '../../burdens';
 import { duration, money, percent } from '../../format';
 import { t } from '../../language';
 import type { Deed, Wordings } from './deed';
@@ -28,6 +28,7 @@ async function burdenNotes(asset: string, grants: string, read: Reading): Promis
   const sale = await read.get<SaleTerms>(t('数据资产', 'asset'), `/v1/assets/${encodeURIComponent(asset)}/`, 'sale');
   return [
     ...burdensOf(sale),
+    ...incomeNotes(sale),
     grants &&
       grants !== sale.grants &&
       t('该资产的内容或授权已有变更', 'The asset’s content or grants have changed since this was written'),

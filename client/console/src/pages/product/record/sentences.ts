@@ -102,7 +102,7 @@ const SENTENCES: Record<string, [string, string]> = {
   accept_delivery: ['完成了验收', 'accepted the delivery'],
   complain: ['对交付提出了投诉', 'complained about a delivery'],
   resolve_complaint: ['处理了投诉', 'ruled on a complaint'],
-  'resolve_complaint true': ['裁定投诉成立，应予退款', 'upheld a complaint and ruled a refund'],
+  'resolve_complaint true': ['认定投诉成立，应予退款', 'found that a complaint deserves a refund'],
   'resolve_complaint false': ['驳回了投诉', 'dismissed a complaint'],
   withdraw_complaint: ['撤回了投诉', 'withdrew its complaint'],
   refer_complaint: ['将投诉提请监管方处理', 'took a complaint to a supervisor'],
