@@ -82,7 +82,9 @@ TEST_CASE_METHOD(SaleWorld, "co-owners sign the first edition with the grant", "
     decide();
     sign_draft(sell().draft);
     const Sale sale = sell();
-    CHECK((sale.signed_steps == SignedSteps{"offer"} && sale.series.has_editions));
+    CHECK((sale.signed_steps == SignedSteps{"draft"} && sale.series.has_editions));
+    sign_draft(sale.draft);
+    CHECK(sell().listed.value().plan().subscription());
 }
 
 TEST_CASE_METHOD(SaleWorld, "an operator lists a series, and its owner describes edition 1",
@@ -92,6 +94,7 @@ TEST_CASE_METHOD(SaleWorld, "an operator lists a series, and its owner describes
     decide();
     CHECK(sell().signed_steps == SignedSteps{"grant"});
     request.party.id = "PC";
+    request.party.also = {"OW1"};
     CHECK(put_on_sale({{"asset", asset}}).listed.value().plan().subscription());
     request.party.id = "OW1";
     CHECK(sell().signed_steps == SignedSteps{"edition"});
