@@ -120,6 +120,19 @@ Verdict check_term(const wire::GrantRole& grant, const Context& context) {
                   {fact("valid_until", TimeMs{until}), fact("now", context.time)});
 }
 
+// The role is held. SECURITY: nobody shortens a term, or lengthens one that another office set.
+bool extends_role(const wire::GrantRole& grant, Authority authority, const ReadView& view,
+                  const Context& context) {
+    if (!context.has(Change::kRolesAreExtended)) {
+        return false;
+    }
+    const auto held =
+        peek<wire::RoleRecord>(view, keys::role(grant.organisation(), grant.role(), scope_of(grant)));
+    return held && held->valid_until_ms() != 0 && held->valid_until_ms() < grant.valid_until_ms() &&
+           held->lead() == grant.lead() &&
+           (authority == Authority::kLeadingGroup || held->granted_by() == context.sender);
+}
+
 Verdict check_compatible(const wire::GrantRole& grant, const ReadView& view,
                          const Context& context) {
     // It would certify and review what it sells.
@@ -205,6 +218,9 @@ Verdict check_grant(const wire::GrantRole& grant, Authority authority, const Rea
         SANQUAN_TRY_PASS(require_sector(view, grant.sector()));
     }
     if (holds_role(view, context, grant.organisation(), grant.role(), scope_of(grant))) {
+        if (extends_role(grant, authority, view, context)) {
+            return check_compatible(grant, view, context);
+        }
         return refuse(Code::kRoleHeld, {fact("organisation", grant.organisation()),
                                         fact("role", keys::word(grant.role()))});
     }

@@ -1,5 +1,6 @@
 // Signatures, votes and bids that are awaited, and powers that end.
 #include <algorithm>
+#include <optional>
 
 #include "contracts/bank/corrections.h"
 #include "contracts/core/checks.h"
@@ -8,9 +9,11 @@
 #include "contracts/governance/governance.h"
 #include "contracts/parties/commitments.h"
 #include "contracts/parties/recovery.h"
+#include "contracts/parties/roles.h"
 #include "contracts/team/commitment_kinds.h"
 #include "contracts/tenders/tender.h"
 #include "ledger/crypto/digest.h"
+#include "ledger/model/role_key.h"
 #include "ledger/model/state_keys.h"
 #include "ledger/model/team_keys.h"
 #include "node/reports/agenda.h"
@@ -217,6 +220,28 @@ void add_key(Agenda& agenda, const std::string& id, const wire::KeyRecord& key) 
     }
 }
 
+void add_role_end(Agenda& agenda, const std::string& path, const wire::RoleRecord& role) {
+    const std::uint64_t ends_ms = role.valid_until_ms();
+    const Bytes key = "role/" + path;
+    // A short term is not announced as soon as it begins.
+    auto grant = agenda.ends_within_part(ends_ms, ends_ms - role.granted_ms(), 2) ? role_of_key(key)
+                                                                                  : std::nullopt;
+    // A platform's role ends with its franchise, which has its own item.
+    if (!grant || grant->role() == wire::PLATFORM_COMPANY) {
+        return;
+    }
+    const Item item{key, key, {}, ends_ms, {}, {}, Cell("Role", "角色")};
+    agenda.add(Duty::kRoleEnds, grant->organisation(), item);
+    grant->set_lead(role.lead());
+    grant->set_valid_until_ms(ends_ms + 1);
+    if (agenda.asks_about(role.granted_by()) &&
+        check_grant(*grant, contracts::Authority::kSender, agenda.state,
+                    agenda.as(role.granted_by()))
+            .passed()) {
+        agenda.add(Duty::kExtend, role.granted_by(), item);
+    }
+}
+
 void add_organisation(Agenda& agenda, const std::string& id,
                       const wire::OrganisationRecord& organisation) {
     if (organisation.threshold() > 0 && contracts::exists(agenda.state, keys::unconfirmed(id))) {
@@ -240,6 +265,9 @@ Status add_party_duties(Agenda& agenda) {
     }
     if (!agenda.party_in_question().empty()) {
         SANQUAN_TRY(add_ended_commitments(agenda, agenda.party_in_question()));
+    }
+    if (agenda.source.context.has(contracts::Change::kRolesAreExtended)) {
+        SANQUAN_TRY(add_each(agenda, "role/", add_role_end));
     }
     return add_each(agenda, "key/", add_key);
 }

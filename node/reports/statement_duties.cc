@@ -1,4 +1,5 @@
 // Who owes an answer, who waits for one, and whose statements end soon.
+#include <algorithm>
 #include <map>
 #include <optional>
 #include <set>
@@ -8,6 +9,7 @@
 #include "contracts/core/records.h"
 #include "contracts/core/rows.h"
 #include "contracts/policy/actors.h"
+#include "contracts/policy/answers.h"
 #include "contracts/policy/statements.h"
 #include "contracts/rights/content_ties.h"
 #include "ledger/codec/state_asset.pb.h"
@@ -25,6 +27,15 @@ namespace {
 
 using Candidates = std::set<std::string>;
 
+// Whether its signer alone can say the same again. A year's figures and a sanction cannot be repeated.
+bool is_repeatable(const wire::RuleRow& row) {
+    const wire::Form& form = row.form();
+    return !row.retired() && row.key() != "sanction" && form.key_field() != "year" &&
+           !form.irrevocable() && form.cosigners().empty() && form.answers().empty() &&
+           form.review() == wire::REVIEW_KIND_UNSPECIFIED &&
+           std::ranges::none_of(form.fields(), &wire::FormField::summed);
+}
+
 class StatementDuties {
   public:
     explicit StatementDuties(Agenda& agenda) : agenda_(agenda) {
@@ -32,6 +43,9 @@ class StatementDuties {
         for (const auto& version : contracts::rows_of(agenda.state, next, contracts::kFormTable)) {
             const wire::RuleRow& row = version.row();
             titles_[row.key()] = text_cell(row.title());
+            if (agenda.source.context.has(contracts::Change::kRolesAreExtended) && is_repeatable(row)) {
+                repeatable_[row.key()] = row.form();
+            }
             for (const std::string& asked : row.form().answers()) {
                 if (!row.retired() && row.form().effect() == wire::ANSWER_CLOSES) {
                     answers_.emplace(asked, row);
@@ -74,6 +88,7 @@ class StatementDuties {
         } else if (statement.holds() &&
                    needed_.find(' ' + terms.form() + ' ') != std::string::npos) {
             add_end(statement);
+            add_extension(statement.record);
         }
     }
 
@@ -174,7 +189,18 @@ class StatementDuties {
         }
     }
 
+    void add_extension(const wire::StatementRecord& record) {
+        const std::uint64_t ends_ms = record.terms().valid_until_ms();
+        const auto form = repeatable_.find(record.terms().form());
+        if (form != repeatable_.end() &&
+            agenda_.ends_within_part(ends_ms, ends_ms - record.made_ms(), 2) &&
+            is_signer_entitled(agenda_.state, agenda_.as(record.signer()), form->second, record)) {
+            agenda_.add(Duty::kExtend, record.signer(), item_of(record, ends_ms));
+        }
+    }
+
     Agenda& agenda_;
+    std::map<std::string, wire::Form> repeatable_;
     std::map<std::string, Cell> titles_;            // by form
     std::map<std::string, wire::RuleRow> answers_;  // by the form that they close
     std::string needed_;                            // the words of all that requirements need

@@ -121,6 +121,7 @@ class Subscription(unittest.TestCase):
 
     def renew_and_refund(self, order):
         buyer, before = self.buyer, self.buyer.holdings.get(self.asset)
+        self.assertEqual((before.usable, before.blocked_by), (True, None))
         dearer = self.approved(self.seller.listings.reprice(self.sale.listing, price="330.00:CNY"))
         self.assertEqual(buyer.orders.quote(self.sale.listing).listing.id, dearer.id)
         self.refused("PRICE_ABOVE_LIMIT", buyer.renew, self.asset, reference="second-month")

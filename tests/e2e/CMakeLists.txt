@@ -33,7 +33,8 @@ sanquan_cases(everyday 2
 
 # Details and faults wait for ./check --all.
 sanquan_cases(thorough 1
-  altered_state approve approve_every_proposal approve_faults approve_many bad_config bad_directory bad_keys
+  altered_state approve approve_every_proposal approve_extensions
+  approve_faults approve_many bad_config bad_directory bad_keys
   bank_days bank_kills bank_mends batch_quotas bench bench_many_parties books_routes bought_once buy_choices buy_round_trips call_limits calls_stopped
   inspect_unread_bytes provided_files
   case_file cheating_seller clock_majority corrected_file cover_sheet early_transaction employee_powers employees_trade guarantees

@@ -11,6 +11,7 @@ from collections.abc import Iterator
 from contextlib import contextmanager
 from typing import Any
 
+from fast_clock import HOUR, fast_clock
 from network import Network, expect
 
 Json = dict[str, Any]
@@ -319,4 +320,26 @@ def approve_many(bin_dir: str) -> None:
         expect("in batches", len({one["transaction"] for one in decisions}) < 10)
 
 
-CASES = [approve, approve_faults, approve_many, approve_every_proposal]
+def approve_extensions(bin_dir: str) -> None:
+    """An office renews its statement and a role before they end."""
+    with fast_clock(bin_dir, hours=0) as advance, offices_on(bin_dir) as offices:
+        office = ("--as", "informatisation-authority")
+        offices.admit_seller()
+        offices.run("org", "grant-role", "--organisation", SELLER, "--role", "SERVICE_PROVIDER", "--provider-kind", "CLEANING",
+                    "--until", "+40d", *office)
+        staff = "ab" * 32
+        offices.run("attest", "staff-credential", "--of", SELLER, "--evidence", staff, "--set", f"staff={staff}", "--until", "+40d", *office)
+        shows(offices.run("approve", *office), "No case waits")
+        offices.network.validators[0].stop()
+        advance(35 * 24 * HOUR)
+        offices.network.start(offices.network.validators)
+        offices.register("Rain")  # its block has the new time
+        role = f"role/{SELLER}/service-provider/cleaning"
+        shows(offices.run("waiting", *office), f"sanquan approve {role}", "sanquan approve ST-")
+        shows(offices.run("approve", role, "--refuse", "--reason", "r", *office, code=2), "skip it")
+        shows(offices.run("approve", role, *office), "Approved: ")
+        shows(offices.run("approve", "--until", "+2000d", *office, answers="y\n"), staff, "Approved: Staff credential")
+        shows(offices.run("approve", *office), "No case waits")
+
+
+CASES = [approve, approve_extensions, approve_faults, approve_many, approve_every_proposal]

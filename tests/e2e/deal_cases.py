@@ -3,7 +3,7 @@
 import collections
 import json
 
-from guarantees.play import AUDITOR, DAY, EX, Play, cny, digest, later
+from guarantees.play import AUDITOR, DAY, EX, KA, Play, cny, digest, later
 from guarantees.sales import sale
 from guarantees.shares import product_of
 from network import Network, expect
@@ -92,6 +92,11 @@ def deals(bin_dir):
         parts = [one for one in rows_of(network, "/v1/deals?table=parts") if one["deal"] == odd]
         expect(f"the owner is rounded up: {parts}", sum(int(one["received"]) for one in parts if one["payee"] == owner) == 5_001)
         shows(parts, "promised", [one["received"] for one in parts])
+
+        play.do(KA, "freeze", subject=f"asset/{product}", reason="leak", evidence=digest("leak"), expires_ms=later(600_000))
+        shows([one for one in rows_of(network, "/v1/deals", buyer) if one["id"] == odd], "standing blocked_by", ["running SUBJECT_FROZEN"])
+        screen = play.cli("deals", "--as", buyer).stdout
+        expect(f"a barred licence is not called running: {screen}", "barred: SUBJECT_FROZEN" in screen and "running" not in screen)
 
 
 CASES = [deals]

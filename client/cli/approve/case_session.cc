@@ -108,7 +108,8 @@ class CaseSession {
     // A person is asked again after a wrong answer. A program's later answers might then meet the wrong cases.
     Result<std::optional<OfficerAnswer>> ask_about(const OfficeCase& one, bool more_follow) const {
         const std::string question = context_.say(
-            "y approve · n REASON refuse · {0}s skip{1}?", "y 批准 · n 理由 拒绝 · {0}s 跳过{1}？",
+            "y approve · {0}{1}s skip{2}?", "y 批准 · {0}{1}s 跳过{2}？",
+one.extension ? "" : context_.say("n REASON refuse · ", "n 理由 拒绝 · "),
             one.subject != one.code
                 ? ""
                 : context_.say("l LEVEL approve at that level · ", "l 级别 按该级别批准 · "),
@@ -297,7 +298,8 @@ class CaseSession {
             decision.is_atomic = one->application && !refuses;
             Bytes digest;
             for (wire::Operation& operation : decision.operations) {
-                std::string* field = evidence_field(operation);
+                std::string* field = one->extension && operation.has_make_statement()
+ ? operation.mutable_make_statement()->mutable_evidence() : evidence_field(operation);
                 // Under rules version 1, a refused registration has no field for its evidence.
                 if (field == nullptr || (rules == 1 && operation.has_change_asset_status())) {
                     continue;

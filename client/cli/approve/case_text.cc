@@ -343,10 +343,13 @@ std::string cases_overview(const Context& context, const std::vector<const Offic
 
 std::string case_heading(const Context& context, const OfficeCase& one) {
     return context.say("{0} ({1})", "{0}（{1}）",
-                       value_text(context, "title", to_json(one.dataset.title())), one.subject);
+                       one.extension ? extension_title(context, *one.extension) : value_text(context, "title", to_json(one.dataset.title())), one.subject);
 }
 
 std::string case_lines(const Context& context, const OfficeCase& one, TimeMs until) {
+    if (one.extension) {
+        return extension_lines(context, *one.extension, until);
+    }
     LabelledLines lines(context);
     if (one.application) {
         lines.add("asset", "资产编码", one.code);

@@ -109,7 +109,10 @@ Status check_answer_fits(const Context& context, const OfficeCase& one,
     const bool refuses = answer.choice == Choice::kRefuse;
     const bool regrades = answer.level != wire::LEVEL_UNSPECIFIED;
     const char* problem = nullptr;
-    if (regrades && one.is_listing()) {
+    if (one.extension && (refuses || regrades)) {
+        problem = context.say("a renewal can only be approved; to let the term run out, skip it",
+                              "续期事项只能批准；如不再续期，请跳过");
+    } else if (regrades && one.is_listing()) {
         problem = context.say("a listing has no level of its own", "挂牌没有单独的级别");
     } else if (regrades && one.application) {
         problem = context.say("an application has no level", "申请没有级别");
@@ -137,6 +140,9 @@ Status check_answer_fits(const Context& context, const OfficeCase& one,
 std::vector<wire::Operation> decision_operations(const Chain& chain, const OfficeCase& one,
                                                  const OfficerAnswer& answer, TimeMs until,
                                                  bool names_seen) {
+    if (one.extension) {
+        return {one.extension->operation_until(until)};
+    }
     if (one.application) {
         return make_application_answer(*one.application, answer, until);
     }

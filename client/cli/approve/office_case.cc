@@ -10,10 +10,12 @@
 #include "client/api/answers.h"
 #include "client/support/answer.h"
 #include "client/support/pages.h"
+#include "client/support/shell_word.h"
 #include "ledger/base/number.h"
 #include "ledger/codec/json_format.h"
 #include "ledger/model/asset_as_seen.h"
 #include "ledger/model/asset_code.h"
+#include "ledger/model/role_key.h"
 
 namespace sanquan::cli {
 namespace {
@@ -35,6 +37,10 @@ bool is_application_id(const std::string& text) {
            from_hex(text.substr(3));
 }
 
+bool may_name_extension(const std::string& text) {
+    return is_application_id(text) || (role_of_key(text) && shell_word(text) == text);
+}
+
 json::array step_names(const OfficeCase& one) {
     json::array names;
     if (one.needs_grading) {
@@ -52,6 +58,9 @@ json::array step_names(const OfficeCase& one) {
     }
     if (one.application) {
         names.emplace_back("data-application");
+    }
+    if (one.extension) {
+        names.emplace_back("extend");
     }
     if (one.is_listing()) {
         names.emplace_back("approve");
@@ -169,6 +178,7 @@ std::string OfficeCase::name() const {
         owed.append(step.get_string().c_str()).push_back('\0');
     }
     owed += provision ? provision->statement : "";
+    owed += extension ? encode(extension->terms) + std::to_string(extension->ends.value) : "";
     const Digest terms =
         hash(HashAlgorithm::kSha256, {encode(listing), encode(plan), encode(edition)});
     // The mark is only a name, so it is the same under every suite.
@@ -197,7 +207,7 @@ std::string subject_of_name(const std::string& typed) {
     const auto slash = subject.find('/');
     const bool has_number =
         slash == std::string::npos || parse_whole<std::uint32_t>(subject.substr(slash + 1));
-    return is_listing_id(subject) || is_application_id(subject) ||
+    return is_listing_id(subject) || may_name_extension(subject) ||
                    (parse_asset_code(subject.substr(0, slash)) && has_number)
                ? subject
                : std::string();
@@ -251,6 +261,21 @@ Result<OfficeQueue> load_office_queue(const Context& context, client::LedgerClie
     return queue;
 }
 
+Status add_extension_cases(const Context& context, client::LedgerClient& ledger, std::size_t limit,
+                           OfficeQueue& queue) {
+    SANQUAN_TRY_ASSIGN(auto extensions, load_term_extensions(context, ledger));
+    for (TermExtension& extension : extensions) {
+        if (queue.cases.size() >= limit) {
+            queue.has_more = true;
+        } else if (may_name_extension(extension.subject)) {
+            OfficeCase& one = queue.cases.emplace_back();
+            one.subject = extension.subject;
+            one.extension = std::move(extension);
+        }
+    }
+    return {};
+}
+
 Result<OfficeQueue> load_named_cases(const Context& context, client::LedgerClient& ledger,
                                      const std::set<std::string>& subjects) {
     OfficeQueue queue;
@@ -264,7 +289,12 @@ Result<OfficeQueue> load_named_cases(const Context& context, client::LedgerClien
     if (std::ranges::any_of(subjects, is_application_id)) {
         SANQUAN_TRY_ASSIGN(const auto applications, load_application_cases(context, ledger));
         std::ranges::for_each(applications, take);
-        std::erase_if(missing, is_application_id);
+    }
+    if (std::ranges::any_of(missing, may_name_extension)) {
+        OfficeQueue ending;
+        SANQUAN_TRY(add_extension_cases(context, ledger, std::numeric_limits<std::size_t>::max(), ending));
+        std::ranges::for_each(ending.cases, take);
+        std::erase_if(missing, may_name_extension);
     }
     if (missing.size() > kSingleLookUpsMax) {
         SANQUAN_TRY(walk_cases(context, ledger, kQueueTarget, take));
@@ -329,6 +359,10 @@ json::object office_case_json(const OfficeCase& one, TimeMs now) {
             {"terms", stated->terms},
             {"conditions", json::array(stated->conditions.begin(), stated->conditions.end())},
             {"offices", json::array(stated->offices.begin(), stated->offices.end())}};
+    }
+    if (one.extension) {
+        shown["extension"] = {{"terms", to_json(one.extension->terms)},
+                              {"ends_ms", std::to_string(one.extension->ends.value)}};
     }
     if (one.checks) {
         shown["checks"] = checks_json(*one.checks);

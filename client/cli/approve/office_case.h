@@ -1,5 +1,5 @@
-// An office's queue, read from /v1/steps and /v1/applications.
-// A case is one asset, listing, edition or application for data, with all that the office owes it.
+// An office's queue, read from /v1/steps, /v1/applications and /v1/waiting.
+// A case is one asset, listing, edition, application for data, statement or role, with all that the office owes it.
 #pragma once
 
 #include <boost/json/object.hpp>
@@ -9,6 +9,7 @@
 #include <string>
 #include <vector>
 
+#include "client/cli/approve/extension_case.h"
 #include "client/cli/approve/listing_checks.h"
 #include "client/cli/approve/provision_case.h"
 #include "client/cli/shell/command.h"
@@ -33,6 +34,7 @@ struct OfficeCase {
     bool needs_channel = false;  // the authority decides on the provision
     std::optional<StatedProvision> provision;
     std::optional<api::DataApplication> application;
+    std::optional<TermExtension> extension;
     std::vector<wire::RecordReview> reviews;  // kind and sector
     wire::ListingRecord listing;              // empty unless the subject is a listing
     wire::Plan plan;                          // of that listing
@@ -42,9 +44,9 @@ struct OfficeCase {
     std::optional<ListingChecks> checks;  // they are no part of the name
     trade::FileInspections inspections;   // nor are these
 
-    [[nodiscard]] bool is_edition() const { return subject.find('/') != std::string::npos; }
+    [[nodiscard]] bool is_edition() const { return !extension && subject.find('/') != std::string::npos; }
     [[nodiscard]] bool is_listing() const {
-        return subject != code && !is_edition() && !application;
+        return subject != code && !is_edition() && !application && !extension;
     }
     // Whether that organisation is its applicant, its seller, or otherwise an owner. An empty id fits every case.
     [[nodiscard]] bool is_from(const std::string& organisation) const;
@@ -73,6 +75,10 @@ Result<OfficeQueue> load_office_queue(const Context& context, client::LedgerClie
 // The applications for the reader's data that wait, oldest first.
 Result<std::vector<OfficeCase>> load_application_cases(const Context& context,
                                                        client::LedgerClient& ledger);
+
+// Appends the statements and roles that the reader may extend, up to `limit` cases in all.
+Status add_extension_cases(const Context& context, client::LedgerClient& ledger, std::size_t limit,
+                           OfficeQueue& queue);
 
 // The cases with these subjects, as far as they wait for the reader.
 Result<OfficeQueue> load_named_cases(const Context& context, client::LedgerClient& ledger,

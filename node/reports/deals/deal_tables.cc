@@ -8,6 +8,7 @@
 #include "contracts/rights/editions.h"
 #include "ledger/model/state_keys.h"
 #include "node/reports/books/source.h"
+#include "node/reports/licence_bar.h"
 
 namespace sanquan::deals {
 namespace {
@@ -139,13 +140,18 @@ journal::Table deals_table(const reports::Source& source, const std::vector<Deal
                            {"from", "起始时间", kTime},
                            {"until", "截止时间", kTime},
                            {"revoked", "撤销时间", kTime},
-                           {"editions", "期次", kList}});
+                           {"editions", "期次", kList},
+{"blocked_by", "受阻原因", journal::Type::kText, /*is_field_only=*/true}});
     for (const Deal& deal : deals) {
         std::vector<Cell> cells{deal.id, deal.time};
         append(cells, figure_cells(deal, deal.currency, deal.sums));
         append(cells, unless_hidden(deal.hides_parties,
                                     {standing_cell(deal.standing), deal.grant, deal.from,
                                      deal.until, deal.revoked, editions_cell(source, deal)}));
+        const Code bar = deal.standing == Standing::kRunning && deal.from <= source.context.time
+                             ? reports::licence_bar(source.state, source.context, deal.grant)
+                             : Code::kOk;
+        cells.emplace_back(std::string(bar == Code::kOk ? "" : text(bar)));
         table.rows.push_back(std::move(cells));
     }
     return table;

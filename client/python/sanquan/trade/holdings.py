@@ -40,6 +40,12 @@ class Holding:
     licences: tuple[HeldLicence, ...] = field(repr=False)  # oldest first, with those that have ended
     raw: answers.Holding = field(repr=False, compare=False)
     editions_until: datetime | None = field(default=None, repr=False)  # of a subscription, whose licence can last longer
+    blocked_by: str | None = None  # the code that says why no licence can be used now
+
+    @property
+    def usable(self) -> bool:
+        """`running` says only that a term has not ended. This is false as well while the licence is barred."""
+        return self.running and self.blocked_by is None
 
 
 @dataclass(frozen=True)
@@ -89,7 +95,7 @@ class AsyncHoldings:
                        until=time_of(raw["until_ms"]), uses_left=_uses_left(raw), subscription=raw["subscription"],
                        renews=raw["renews"] or None, listing=raw["listing"] or None,
                        licences=tuple(map(_read_licence, raw["licences"])), raw=raw,
-                       editions_until=optional_time_of(raw.get("editions_until_ms")))
+                       editions_until=optional_time_of(raw.get("editions_until_ms")), blocked_by=raw.get("blocked_by"))
 
 
 async def optional_holding(session: Session, asset: str) -> Holding | None:

@@ -18,7 +18,12 @@ export interface HeldLicence {
 export interface Holding {
   asset: string;
   title: string;
+  /** A term has not ended, even if its licence is barred. */
   running: boolean;
+  /** The code that says why no licence can be used now. */
+  blockedBy?: string;
+  /** Running, and not barred. */
+  usable?: boolean;
   /** When the last licence ends. */
   until: Date;
   /** When a subscription stops bringing new editions. Its licence can last longer. */
@@ -70,6 +75,8 @@ export class Holdings {
       asset: raw.asset,
       title: this.session.text(raw.title),
       running: raw.running,
+      blockedBy: raw.blocked_by,
+      usable: raw.running && !raw.blocked_by,
       until: timeOf(raw.until_ms),
       editionsUntil: optionalTimeOf(raw.editions_until_ms),
       usesLeft: optionalCount(raw.uses_left),

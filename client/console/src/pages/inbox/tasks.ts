@@ -195,6 +195,7 @@ export function taskLink(task: Task, { isBuyer }: Background = {}): string | und
   if (kind === 'delete-copy' || command.startsWith('sanquan apply ')) return link('product', task.asset);
   if (kind === 'grant-ends') return link('purchases', 'licences');
   if (['decide-stop', 'judge-answer', 'ratify', 'revoked'].includes(kind)) return stopLink(subject);
+  if (subject.startsWith('role/')) return recordLink(`organisation/${subject.split('/')[1]}`);
   if (subject.startsWith('ST-')) return recordLink(`statement/${subject}`);
   const table =
     / --(?:of )?(order|listing|tender)[ /]/.exec(command)?.[1] ?? /^sanquan (agreement) /.exec(command)?.[1];
