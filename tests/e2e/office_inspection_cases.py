@@ -1,5 +1,6 @@
 """An office checks a seller's word about its file. Everybody holds only its own key."""
 
+import hashlib
 import json
 
 from edition_desk_cases import SECRECY, says
@@ -94,6 +95,13 @@ def shows_before_and_after(trade):
     says(trade, SECRECY, ("approve", asset), "Before desensitising", "people: 40")
     held = trade.run(SELLER, "publish", asset, "half.csv", code=3)
     expect(f"a desensitised series takes no raw edition: {held}", "UNDECLARED_IDENTIFIERS" in held.stdout + held.stderr)
+    content = trade.answer(SELLER, "asset", "show", asset)["asset"]["content"]
+    expect("the masked file is salted too", content != hashlib.sha256((home / "masked.csv").read_bytes()).hexdigest())
+    trade.refused("UNDECLARED_IDENTIFIERS", SELLER, "asset", "desensitise", asset, "masked.csv", "half.csv", *step)
+    (home / "masked.csv").rename(home / "moved.csv")
+    trade.run(SELLER, "sell", "moved.csv", "--asset", asset, "--price", "9.00:CNY", "--term", "30d")
+    held = trade.run(SELLER, "publish", asset, "half.csv", code=3)
+    expect(f"that salt lets no raw edition pass: {held}", "UNDECLARED_IDENTIFIERS" in held.stdout + held.stderr)
 
 
 def office_inspects(bin_dir: str) -> None:

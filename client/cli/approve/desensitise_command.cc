@@ -16,6 +16,7 @@
 #include "client/support/file_digest.h"
 #include "client/support/reader.h"
 #include "client/support/visible.h"
+#include "client/trade/sell/output_salt.h"
 #include "client/trade/signed_inspection.h"
 
 namespace sanquan::cli {
@@ -87,11 +88,36 @@ Result<std::string> load_input_fingerprint(Context& context, client::LedgerClien
             return fingerprint;
         }
     }
+    // The output of an earlier step is in no list until it is sold.
+    SANQUAN_TRY_ASSIGN(const std::string plain, load_file_digest(context, flags.before, Bytes()));
+    SANQUAN_TRY_ASSIGN(std::string salted, load_file_digest(context, flags.before, trade::load_output_salt(folder, flags.asset, plain)));
+    if (salted == found.asset().content()) {
+        return salted;
+    }
     return fail(Code::kNotAsRegistered,
                 context.say("{0} is not the present file of {1}. If it was salted on another "
                             "machine, add --salt HEX",
                             "{0} 不是 {1} 当前登记的文件。如在其他计算机上加过盐，请加 --salt 盐值",
                             flags.before, flags.asset));
+}
+
+// The output is still personal data, so it is salted whenever the input is.
+Result<Bytes> choose_output_salt(Context& context, const DesensitiseFlags& flags,
+                                 const std::string& input) {
+    SANQUAN_TRY_ASSIGN(const std::string unsalted, load_file_digest(context, flags.before, Bytes()));
+    if (unsalted == input) {
+        return Bytes();
+    }
+    SANQUAN_TRY_ASSIGN(const std::string id, organisation_named(context, flags.sending.as));
+    SANQUAN_TRY_ASSIGN(const auto folder, seller::service_folder(context, id));
+    SANQUAN_TRY_ASSIGN(const std::string plain, load_file_digest(context, flags.after, Bytes()));
+    SANQUAN_TRY_ASSIGN(Bytes salt, trade::keep_output_salt(folder, flags.asset, plain));
+    if (!context.json) {
+        std::cerr << context.say(
+            "The new file's fingerprint is salted. To sell it from another profile, add --salt {0}\n",
+            "新文件的指纹已加盐。如用其他配置目录出售，请加 --salt {0}\n", to_hex(salt));
+    }
+    return salt;
 }
 
 Result<wire::ProcessingStep> load_desensitising_step(Context& context, client::LedgerClient& ledger,
@@ -100,7 +126,8 @@ Result<wire::ProcessingStep> load_desensitising_step(Context& context, client::L
                        flags.salt.empty() ? Result<Bytes>() : parse_salt(flags.salt));
     SANQUAN_TRY_ASSIGN(const std::string input,
                        load_input_fingerprint(context, ledger, flags, salt));
-    SANQUAN_TRY_ASSIGN(const std::string output, load_file_digest(context, flags.after, salt));
+    SANQUAN_TRY_ASSIGN(const Bytes output_salt, salt.empty() ? choose_output_salt(context, flags, input) : Result<Bytes>(salt));
+    SANQUAN_TRY_ASSIGN(const std::string output, load_file_digest(context, flags.after, output_salt));
     wire::ProcessingStep step;
     step.set_kind(wire::STEP_DESENSITISING);
     step.set_tool(flags.tool);

@@ -13,6 +13,7 @@
 #include "client/support/write_file.h"
 #include "client/trade/sell/api_sale.h"
 #include "client/trade/sell/listing_vat.h"
+#include "client/trade/sell/output_salt.h"
 #include "client/trade/sell/product_sale.h"
 #include "client/trade/sell/provision_plan.h"
 #include "client/trade/sell/publicity.h"
@@ -173,7 +174,7 @@ Status settle_words(Session& session, Sale& sale) {
     return {};
 }
 
-Status take_fingerprint(const Session& session, const SellingParty& party, Sale& sale) {
+Status take_file_fingerprint(const Session& session, const SellingParty& party, Sale& sale) {
     // SECURITY: without a salt, anybody could test guesses about people against the public fingerprint.
     const bool needs_salt = sale.options.source.text == "PERSONAL_DATA" && sale.file.asset.empty();
     if (needs_salt && !sale.options.salt.is_set) {
@@ -205,6 +206,19 @@ Status take_fingerprint(const Session& session, const SellingParty& party, Sale&
     }
     SANQUAN_TRY_ASSIGN(sale.fingerprint, from_hex(hex));
     return {};
+}
+
+Status take_fingerprint(const Session& session, const SellingParty& party, Sale& sale) {
+    SANQUAN_TRY(take_file_fingerprint(session, party, sale));
+    if (sale.file.asset.empty() || !sale.file.salt.empty()) {
+        return {};
+    }
+    const Bytes salt = load_output_salt(party.folder, sale.file.asset, to_hex(sale.fingerprint));
+    if (salt.empty()) {
+        return {};
+    }
+    sale.options.salt.set(to_hex(salt));
+    return take_file_fingerprint(session, party, sale);
 }
 
 // The ledger keeps a text in Chinese and in English, so Chinese characters choose the place.
