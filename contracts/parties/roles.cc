@@ -126,8 +126,8 @@ bool extends_role(const wire::GrantRole& grant, Authority authority, const ReadV
     if (!context.has(Change::kRolesAreExtended)) {
         return false;
     }
-    const auto held =
-        peek<wire::RoleRecord>(view, keys::role(grant.organisation(), grant.role(), scope_of(grant)));
+    const auto held = peek<wire::RoleRecord>(
+        view, keys::role(grant.organisation(), grant.role(), scope_of(grant)));
     return held && held->valid_until_ms() != 0 && held->valid_until_ms() < grant.valid_until_ms() &&
            held->lead() == grant.lead() &&
            (authority == Authority::kLeadingGroup || held->granted_by() == context.sender);

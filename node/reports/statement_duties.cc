@@ -43,7 +43,8 @@ class StatementDuties {
         for (const auto& version : contracts::rows_of(agenda.state, next, contracts::kFormTable)) {
             const wire::RuleRow& row = version.row();
             titles_[row.key()] = text_cell(row.title());
-            if (agenda.source.context.has(contracts::Change::kRolesAreExtended) && is_repeatable(row)) {
+            if (agenda.source.context.has(contracts::Change::kRolesAreExtended) &&
+                is_repeatable(row)) {
                 repeatable_[row.key()] = row.form();
             }
             for (const std::string& asked : row.form().answers()) {

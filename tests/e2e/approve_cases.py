@@ -328,7 +328,8 @@ def approve_extensions(bin_dir: str) -> None:
         offices.run("org", "grant-role", "--organisation", SELLER, "--role", "SERVICE_PROVIDER", "--provider-kind", "CLEANING",
                     "--until", "+40d", *office)
         staff = "ab" * 32
-        offices.run("attest", "staff-credential", "--of", SELLER, "--evidence", staff, "--set", f"staff={staff}", "--until", "+40d", *office)
+        offices.run("attest", "staff-credential", "--of", SELLER, "--evidence", staff, "--set", f"staff={staff}",
+                    "--until", "+40d", *office)
         shows(offices.run("approve", *office), "No case waits")
         offices.network.validators[0].stop()
         advance(35 * 24 * HOUR)

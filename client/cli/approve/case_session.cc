@@ -109,7 +109,7 @@ class CaseSession {
     Result<std::optional<OfficerAnswer>> ask_about(const OfficeCase& one, bool more_follow) const {
         const std::string question = context_.say(
             "y approve · {0}{1}s skip{2}?", "y 批准 · {0}{1}s 跳过{2}？",
-one.extension ? "" : context_.say("n REASON refuse · ", "n 理由 拒绝 · "),
+            one.extension ? "" : context_.say("n REASON refuse · ", "n 理由 拒绝 · "),
             one.subject != one.code
                 ? ""
                 : context_.say("l LEVEL approve at that level · ", "l 级别 按该级别批准 · "),
@@ -299,7 +299,8 @@ one.extension ? "" : context_.say("n REASON refuse · ", "n 理由 拒绝 · "),
             Bytes digest;
             for (wire::Operation& operation : decision.operations) {
                 std::string* field = one->extension && operation.has_make_statement()
- ? operation.mutable_make_statement()->mutable_evidence() : evidence_field(operation);
+                                         ? operation.mutable_make_statement()->mutable_evidence()
+                                         : evidence_field(operation);
                 // Under rules version 1, a refused registration has no field for its evidence.
                 if (field == nullptr || (rules == 1 && operation.has_change_asset_status())) {
                     continue;

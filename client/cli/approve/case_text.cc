@@ -343,7 +343,9 @@ std::string cases_overview(const Context& context, const std::vector<const Offic
 
 std::string case_heading(const Context& context, const OfficeCase& one) {
     return context.say("{0} ({1})", "{0}（{1}）",
-                       one.extension ? extension_title(context, *one.extension) : value_text(context, "title", to_json(one.dataset.title())), one.subject);
+                       one.extension ? extension_title(context, *one.extension)
+                                     : value_text(context, "title", to_json(one.dataset.title())),
+                       one.subject);
 }
 
 std::string case_lines(const Context& context, const OfficeCase& one, TimeMs until) {

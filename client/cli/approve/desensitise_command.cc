@@ -90,7 +90,9 @@ Result<std::string> load_input_fingerprint(Context& context, client::LedgerClien
     }
     // The output of an earlier step is in no list until it is sold.
     SANQUAN_TRY_ASSIGN(const std::string plain, load_file_digest(context, flags.before, Bytes()));
-    SANQUAN_TRY_ASSIGN(std::string salted, load_file_digest(context, flags.before, trade::load_output_salt(folder, flags.asset, plain)));
+    SANQUAN_TRY_ASSIGN(std::string salted,
+                       load_file_digest(context, flags.before,
+                                        trade::load_output_salt(folder, flags.asset, plain)));
     if (salted == found.asset().content()) {
         return salted;
     }
@@ -104,7 +106,8 @@ Result<std::string> load_input_fingerprint(Context& context, client::LedgerClien
 // The output is still personal data, so it is salted whenever the input is.
 Result<Bytes> choose_output_salt(Context& context, const DesensitiseFlags& flags,
                                  const std::string& input) {
-    SANQUAN_TRY_ASSIGN(const std::string unsalted, load_file_digest(context, flags.before, Bytes()));
+    SANQUAN_TRY_ASSIGN(const std::string unsalted,
+                       load_file_digest(context, flags.before, Bytes()));
     if (unsalted == input) {
         return Bytes();
     }
@@ -114,7 +117,8 @@ Result<Bytes> choose_output_salt(Context& context, const DesensitiseFlags& flags
     SANQUAN_TRY_ASSIGN(Bytes salt, trade::keep_output_salt(folder, flags.asset, plain));
     if (!context.json) {
         std::cerr << context.say(
-            "The new file's fingerprint is salted. To sell it from another profile, add --salt {0}\n",
+            "The new file's fingerprint is salted. To sell it from another profile, add --salt "
+            "{0}\n",
             "新文件的指纹已加盐。如用其他配置目录出售，请加 --salt {0}\n", to_hex(salt));
     }
     return salt;
@@ -126,8 +130,11 @@ Result<wire::ProcessingStep> load_desensitising_step(Context& context, client::L
                        flags.salt.empty() ? Result<Bytes>() : parse_salt(flags.salt));
     SANQUAN_TRY_ASSIGN(const std::string input,
                        load_input_fingerprint(context, ledger, flags, salt));
-    SANQUAN_TRY_ASSIGN(const Bytes output_salt, salt.empty() ? choose_output_salt(context, flags, input) : Result<Bytes>(salt));
-    SANQUAN_TRY_ASSIGN(const std::string output, load_file_digest(context, flags.after, output_salt));
+    SANQUAN_TRY_ASSIGN(const Bytes output_salt, salt.empty()
+                                                    ? choose_output_salt(context, flags, input)
+                                                    : Result<Bytes>(salt));
+    SANQUAN_TRY_ASSIGN(const std::string output,
+                       load_file_digest(context, flags.after, output_salt));
     wire::ProcessingStep step;
     step.set_kind(wire::STEP_DESENSITISING);
     step.set_tool(flags.tool);

@@ -25,9 +25,10 @@ namespace {
 
 Status load_ending_role(client::LedgerClient& ledger, wire::GrantRole grant,
                         TermExtension& extension) {
-    SANQUAN_TRY_ASSIGN(const auto page,
-                       api::RecordPage::read(get_page(
-                           ledger, "/v1/records?key=" + client::percent_encode(extension.subject))));
+    SANQUAN_TRY_ASSIGN(
+        const auto page,
+        api::RecordPage::read(
+            get_page(ledger, "/v1/records?key=" + client::percent_encode(extension.subject))));
     wire::RoleRecord role;
     for (const auto& found : page.records()) {
         SANQUAN_TRY(from_json(found.record().json(), role));
@@ -116,8 +117,10 @@ Result<std::vector<TermExtension>> load_term_extensions(const Context& context,
     // Older nodes refuse the parameters, and a node without reports must not hold up the other cases.
     if (!read && read.error().code != Code::kBadRequest && !context.json) {
         std::cerr << context.say(
-            "The statements and roles that end soon could not be read ({0}); see sanquan waiting.\n",
-            "未能读取即将到期的声明和角色（{0}）；请见 sanquan waiting。\n", text(read.error().code));
+            "The statements and roles that end soon could not be read ({0}); see sanquan "
+            "waiting.\n",
+            "未能读取即将到期的声明和角色（{0}）；请见 sanquan waiting。\n",
+            text(read.error().code));
     }
     for (TermExtension& extension : extensions) {
         const auto role = role_of_key(extension.subject);

@@ -292,7 +292,8 @@ Result<OfficeQueue> load_named_cases(const Context& context, client::LedgerClien
     }
     if (std::ranges::any_of(missing, may_name_extension)) {
         OfficeQueue ending;
-        SANQUAN_TRY(add_extension_cases(context, ledger, std::numeric_limits<std::size_t>::max(), ending));
+        SANQUAN_TRY(
+            add_extension_cases(context, ledger, std::numeric_limits<std::size_t>::max(), ending));
         std::ranges::for_each(ending.cases, take);
         std::erase_if(missing, may_name_extension);
     }

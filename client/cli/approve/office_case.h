@@ -44,7 +44,9 @@ struct OfficeCase {
     std::optional<ListingChecks> checks;  // they are no part of the name
     trade::FileInspections inspections;   // nor are these
 
-    [[nodiscard]] bool is_edition() const { return !extension && subject.find('/') != std::string::npos; }
+    [[nodiscard]] bool is_edition() const {
+        return !extension && subject.find('/') != std::string::npos;
+    }
     [[nodiscard]] bool is_listing() const {
         return subject != code && !is_edition() && !application && !extension;
     }

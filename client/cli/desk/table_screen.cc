@@ -73,7 +73,8 @@ class TableScreen {
   private:
     [[nodiscard]] std::string words(const json::object& row, const std::string& name) const {
         if (name == "standing" && row.contains("blocked_by")) {
-            return context_.say("barred: {0}", "不可用：{0}", visible(member_text(row, "blocked_by")));
+            return context_.say("barred: {0}", "不可用：{0}",
+                                visible(member_text(row, "blocked_by")));
         }
         const std::string chinese = context_.chinese ? member_text(row, name + "_zh") : "";
         return visible(chinese.empty() ? member_text(row, name) : chinese);

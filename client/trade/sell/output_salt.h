@@ -16,6 +16,6 @@ Result<Bytes> keep_output_salt(const std::filesystem::path& folder, const std::s
 
 // Empty if there is none. An operator also finds that of an owner in the same profile.
 Bytes load_output_salt(const std::filesystem::path& folder, const std::string& asset,
-                               const std::string& plain);
+                       const std::string& plain);
 
 }  // namespace sanquan::trade

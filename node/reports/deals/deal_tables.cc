@@ -135,13 +135,14 @@ Cell editions_cell(const reports::Source& source, const Deal& deal) {
 journal::Table deals_table(const reports::Source& source, const std::vector<Deal>& deals) {
     journal::Table table{"deals", "交易台账",
                          with_figures({{"id", "交易编号"}, {"time", "时间", kTime}})};
-    append(table.columns, {{"standing", "状态"},
-                           {"grant", "授权"},
-                           {"from", "起始时间", kTime},
-                           {"until", "截止时间", kTime},
-                           {"revoked", "撤销时间", kTime},
-                           {"editions", "期次", kList},
-{"blocked_by", "受阻原因", journal::Type::kText, /*is_field_only=*/true}});
+    append(table.columns,
+           {{"standing", "状态"},
+            {"grant", "授权"},
+            {"from", "起始时间", kTime},
+            {"until", "截止时间", kTime},
+            {"revoked", "撤销时间", kTime},
+            {"editions", "期次", kList},
+            {"blocked_by", "受阻原因", journal::Type::kText, /*is_field_only=*/true}});
     for (const Deal& deal : deals) {
         std::vector<Cell> cells{deal.id, deal.time};
         append(cells, figure_cells(deal, deal.currency, deal.sums));
