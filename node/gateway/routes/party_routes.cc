@@ -29,7 +29,7 @@
 #include "node/gateway/views/present_time.h"
 #include "node/gateway/views/team_view.h"
 #include "node/gateway/views/use_view.h"
-#include "node/reports/licence_bar.h"
+#include "node/reports/deals/licence_bar.h"
 
 namespace sanquan::node {
 namespace {

@@ -12,7 +12,7 @@
 #include "ledger/model/state_keys.h"
 #include "node/index/catalogue_entry.h"
 #include "node/index/state_range.h"
-#include "node/reports/licence_bar.h"
+#include "node/reports/deals/licence_bar.h"
 
 namespace sanquan::node {
 namespace {

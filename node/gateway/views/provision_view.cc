@@ -20,7 +20,7 @@
 #include "node/gateway/views/present_time.h"
 #include "node/gateway/views/readable_records.h"
 #include "node/gateway/views/statement_access.h"
-#include "node/reports/licence_bar.h"
+#include "node/reports/deals/licence_bar.h"
 #include "node/reports/steps/provision_operations.h"
 
 namespace sanquan::node {

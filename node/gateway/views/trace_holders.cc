@@ -18,8 +18,8 @@
 #include "node/gateway/views/asset_access.h"
 #include "node/gateway/views/grant_terms.h"
 #include "node/index/catalogue_entry.h"
+#include "node/reports/deals/licence_bar.h"
 #include "node/reports/erasure.h"
-#include "node/reports/licence_bar.h"
 #include "node/reports/owner_notices.h"
 
 namespace sanquan::node {

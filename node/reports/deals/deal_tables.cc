@@ -8,7 +8,7 @@
 #include "contracts/rights/editions.h"
 #include "ledger/model/state_keys.h"
 #include "node/reports/books/source.h"
-#include "node/reports/licence_bar.h"
+#include "node/reports/deals/licence_bar.h"
 
 namespace sanquan::deals {
 namespace {

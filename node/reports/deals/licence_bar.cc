@@ -1,4 +1,4 @@
-#include "node/reports/licence_bar.h"
+#include "node/reports/deals/licence_bar.h"
 
 #include "contracts/core/checks.h"
 #include "contracts/core/explain.h"
