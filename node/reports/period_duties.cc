@@ -62,8 +62,8 @@ Cell period_list(const PeriodDates& dates) {
     }
     if (dates.size() > kNamedPeriodsMax) {
         const std::string more = std::to_string(dates.size() - kNamedPeriodsMax);
-        english += ", and " + more + " earlier";
-        chinese += "，另有更早的 " + more + " 期";
+        return {"Periods: " + english + ", and " + more + " earlier",
+                "周期：" + chinese + "，另有更早的 " + more + " 期"};
     }
     return {"Periods: " + english, "周期：" + chinese};
 }

@@ -48,6 +48,14 @@ std::string used_up_advice(const Context& context, const trade::ObstacleFacts& f
                       /*names_price=*/false));
 }
 
+std::string sells_calls_advice(const Context& context, const trade::ObstacleFacts& facts,
+                               const std::string& as) {
+    return context.say("this listing sells calls ({0}), so nothing was ordered. To call:\n    {1}",
+                       "该挂牌出售接口调用（{0}），未下单。调用命令：\n    {1}",
+                       calls_price_words(context, *facts.offer),
+                       call_command(context, facts.offer->listing, as));
+}
+
 }  // namespace
 
 std::string CommandAdviser::advise(trade::BuyObstacle obstacle,
@@ -63,11 +71,7 @@ std::string CommandAdviser::advise(trade::BuyObstacle obstacle,
                                 "请用 --purpose 指定其中之一：{0}",
                                 term_text(context_, *facts.offer, "purposes"));
         case trade::BuyObstacle::kSellsCalls:
-            return context_.say(
-                "this listing sells calls ({0}), so nothing was ordered. To call:\n    {1}",
-                "该挂牌出售接口调用（{0}），未下单。调用命令：\n    {1}",
-                calls_price_words(context_, *facts.offer),
-                call_command(context_, facts.offer->listing, as_));
+            return sells_calls_advice(context_, facts, as_);
         case trade::BuyObstacle::kNoDownload:
             return context_.say(
                 "this listing gives no download, so nothing was ordered. If the seller delivers in "

@@ -50,11 +50,9 @@ std::string tell_of_check(const Context& context, const trade::DescriptionCheck&
     }
     result["checked"] = boost::json::object{
         {"inspection", check.statement},
+        {"promise", check.promise},
         {"sample", check.has_compared_sample},
         {"differences", boost::json::array(check.differences.begin(), check.differences.end())}};
-    if (!check.promise.empty()) {
-        result["checked"].as_object()["promise"] = check.promise;
-    }
     for (const std::string& difference : check.differences) {
         context.warn(context.say("{0} is not as described. {1}", "{0} 与描述不符。{1}",
                                  visible(file.string()), difference));
