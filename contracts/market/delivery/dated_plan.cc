@@ -63,7 +63,8 @@ std::uint64_t DatedPlan::plain_deadline(const ReadView& view, TimeMs dated) cons
     }
     const wire::Calendar& calendar = account_->calendar();
     // A mistyped year can put the owed periods far ahead, and their price must not wait for that.
-    dated = std::min(dated, TimeMs{account_->until_ms() + (kLaggingWeeksMax * account_->week_ms())});
+    dated =
+        std::min(dated, TimeMs{account_->until_ms() + (kLaggingWeeksMax * account_->week_ms())});
     const TimeMs due =
         has_periods(calendar) ? period_due(view, calendar, period_at(calendar, dated)) : TimeMs{};
     return std::max(account_->until_ms() + account_->week_ms(), due.value + lag_ms_);
