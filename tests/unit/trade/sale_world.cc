@@ -408,12 +408,17 @@ Sent SaleWorld::run_atomically(const Submission& submission, bool is_trial) {
     for (const wire::Operation& operation : submission.operations) {
         const auto ran = world.run(
             member_.id, {submission.cosigners.begin(), submission.cosigners.end()}, operation);
-        json::array facts;
-        for (const contracts::Fact& fact : ran.facts) {
-            facts.push_back(json::object{{"name", fact.name}, {"value", fact.value}});
-        }
-        results.push_back(
-            json::object{{"code", text(ran.code)}, {"subject", ran.subject}, {"facts", facts}});
+        const auto listed = [](const std::vector<contracts::Fact>& facts) {
+            json::array list;
+            for (const contracts::Fact& fact : facts) {
+                list.push_back(json::object{{"name", fact.name}, {"value", fact.value}});
+            }
+            return list;
+        };
+        results.push_back(json::object{{"code", text(ran.code)},
+                                       {"subject", ran.subject},
+                                       {"facts", listed(ran.facts)},
+                                       {"would_pass", listed(ran.would_pass)}});
         sent.refusal = ran.code;
         if (ran.code != Code::kOk) {
             break;
