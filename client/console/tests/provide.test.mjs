@@ -155,6 +155,9 @@ test('a correction replaces the open file, and a withdrawal ends it', async () =
   await bureau.sees('Provide it without a price');
   await stage.shot(bureau.page, 'provide-withdrawn');
   assert.equal((await stage.portal.ask(`/open/${spots}/any.csv`)).status, 410);
+  await visitor.visit(`product/${spots}`);
+  await visitor.page.waitForTimeout(2000); // TEMP
+  await read(visitor, 'gone');
 });
 
 test('these pages read well in both languages, and on a phone', () => assert.deepEqual(findings, []));

@@ -10,6 +10,7 @@ import { gzipSync } from 'node:zlib';
 import { unzipSync, zipSync } from 'fflate';
 import { openModules } from './modules.mjs';
 import { CASES, savedAgain } from './reading-cases.mjs';
+import { binaryWorkbook } from './workbooks.mjs';
 
 const VECTORS = JSON.parse(readFileSync(new URL('../../../tests/vectors/inspections.json', import.meta.url)));
 const SHOPS = Buffer.from('shop,phone,kg\nDali,13912966274,1.5\nLijiang,,2\nLijiang,,2\n');
@@ -34,7 +35,25 @@ for (const { name, text, base64, expect } of VECTORS)
     assert.deepEqual(partOf(await inspect(text ?? Buffer.from(base64, 'base64')), expect), expect),
   );
 
+function workbookWith(part, end, xml) {
+  const parts = unzipSync(CASES['merged cells'].file);
+  return zipSync({ ...parts, [part]: Buffer.from(Buffer.from(parts[part]).toString().replace(end, xml + end)) });
+}
+
+const BESIDE_CELLS = {
+  'a page header': workbookWith('sheets/sheet 1.xml', '</worksheet>', '<headerFooter><oddHeader>&amp;CCall 13912966274</oddHeader></headerFooter>'),
+  'a deleted cell': workbookWith('xl/sharedStrings.xml', '</sst>', '<si><t>650102197202243774</t></si>'),
+  'text around a table': '<html><p>Call 13912966274</p><table><tr><th>shop<th>kg<tr><td>Dali<td>1</table></html>',
+};
+
+test('it searches the text beside the cells, or names it', async () => {
+  for (const [name, bytes] of Object.entries(BESIDE_CELLS)) assert.equal((await inspect(bytes)).identifiers, 1, name);
+  const old = binaryWorkbook([['shop'], ['Dali']], [0, 0, 0, 0], { deleted: ['Lijiang'], header: 'Our shops' });
+  assert.deepEqual((await inspect(old)).unread_parts, ['#page-headers', '#deleted-cells']);
+});
+
 const FILES = {
+  ...BESIDE_CELLS,
   ...Object.fromEntries(VECTORS.filter(({ name }) => name.includes('JSON')).map(({ name, text }) => [name, text])),
   ...Object.fromEntries(Object.entries(CASES).map(([name, { file }]) => [name, file])),
   ...Object.fromEntries(Array.from({ length: 10 }, (_, seed) => [`layout ${seed}`, savedAgain(seed).file])),

@@ -45,8 +45,8 @@ const wide = (text) => [words(text.length), Buffer.of(1), Buffer.from(text, 'utf
 const record = (type, ...parts) => Buffer.concat([words(type, Buffer.concat(parts).length), ...parts]);
 
 /** As Excel 97 saves it. A cell is a text or { value, format }, and a merge is [top, bottom, left, right] from 0. */
-export function binaryWorkbook(rows, merge) {
-  const [strings, formats] = [[], ['General']];
+export function binaryWorkbook(rows, merge, { deleted = [], header = '&P' } = {}) {
+  const [strings, formats] = [[...deleted], ['General']];
   const cells = rows.flatMap((row, index) =>
     row.map((cell, column) =>
       cell.format
@@ -68,7 +68,7 @@ export function binaryWorkbook(rows, merge) {
       ...strings.map((text) => record(0x3c, ...wide(text))),
       record(0x0a),
     ]);
-  const sheet = [record(0x809, words(0x600, 0x10)), ...cells, record(0xe5, words(1, ...merge)), record(0x0a)];
+  const sheet = [record(0x809, words(0x600, 0x10)), record(0x14, ...wide(header)), ...cells, record(0xe5, words(1, ...merge)), record(0x0a)];
   const container = CFB.utils.cfb_new();
   CFB.utils.cfb_add(container, 'Workbook', Buffer.concat([globals(globals(0).length), ...sheet]));
   return CFB.write(container, { type: 'buffer' });

@@ -7,6 +7,7 @@
 #include <utility>
 #include <vector>
 
+#include "client/lib/download_request.h"
 #include "client/lib/host_port.h"
 #include "client/lib/key_source.h"
 #include "client/seller/samples.h"
@@ -86,12 +87,14 @@ Result<boost::json::object> LocalDelivery::perform(const ServerRequest& request)
     }
     const auto size = parse_whole<std::uint64_t>(words[4]);
     const auto offset = parse_whole<std::uint64_t>(words[5]);
-    if (!size || !offset) {
-        return fail(Code::kBadRequest, "size and offset are numbers of bytes");
+    const auto salt = from_hex(request.header(client::kSaltHeader));
+    if (!size || !offset || !salt || (!salt->empty() && salt->size() != kDigestBytes)) {
+        return fail(Code::kBadRequest,
+                    "size and offset are numbers of bytes, and a salt has 64 hexadecimal digits");
     }
     SANQUAN_TRY(
         seller::save_upload_piece(folder, chain.content_hash(),
-                                  {words[2], words[3], *size, *offset, request.body, is_edition}));
+                                  {words[2], words[3], *size, *offset, request.body, is_edition, *salt}));
     return boost::json::object();
 }
 

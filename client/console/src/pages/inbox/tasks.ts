@@ -25,6 +25,7 @@ import { attest } from '../../shared/statements/statement';
 import { answerAgreement, decideBreach } from './actions/agreements';
 import { custodyActions, custodyLink } from './actions/bank';
 import { customerActions, customerLink, editionOf } from './actions/customers';
+import { confirmDeletion, DELETION_FORM } from './actions/deletion';
 import { keyActions, keyLink } from './actions/keys';
 import { isAboutProvision, loadProvisionCase, type ProvisionCase } from './actions/provision';
 import { decideStop, judgeAnswer, ratify } from './actions/stops';
@@ -108,6 +109,7 @@ export function taskActions(task: Task, { isBuyer, ruled, way, application }: Ba
   // Nobody should decide a dispute without its page.
   const form = isDispute(task) ? undefined : formOf(task);
   if (form === CONSENT_FORM) return answerRequest(subject);
+  if (form === DELETION_FORM) return [confirmDeletion(flag('of'))];
   if (form) return [attest(form, { of: flag('of'), answers: flag('answers') })];
   const actions: Record<string, () => Action[]> = {
     sign: () => decisions.answerDraft(subject),

@@ -8,6 +8,7 @@ import { openHasher } from '../../frame/fingerprint';
 import { remember } from '../orders/notes';
 import { loadContact, loadOrderView } from '../orders/view';
 import { loadEdition } from '../records/editions';
+import { keepSalt } from '../selling/salt';
 import { checkDescription } from './description-check';
 import { cleanedContent, ownersSource, sourceOf } from './entitlement';
 import { openSpool } from './spool';
@@ -99,6 +100,7 @@ async function receive(
   unfinished.delete(id);
   remember('use', id);
   if (fingerprint !== content) return show({ state: 'wrong', name, wrong: { fingerprint, file } });
+  if (transfer.salt) keepSalt(content, transfer.salt);
   download(name, file);
   const order = /^O-[^/]+$/.test(id) ? id : undefined;
   const differences = await checkDescription(file, source, order, signal).catch(() => undefined);

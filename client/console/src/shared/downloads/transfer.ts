@@ -72,7 +72,7 @@ export async function probe(seller: string, asset: string, content: string): Pro
 export class Transfer implements PartFile {
   held = 0;
   size?: number;
-  private salt = '';
+  salt = '';
 
   constructor(
     private readonly hasher: Hasher,

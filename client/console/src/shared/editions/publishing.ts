@@ -7,6 +7,7 @@ import { myId } from '../records/records';
 import { findKeeper, loadArrangement } from '../selling/delivery';
 import { checkRoom, loadShelf, quotaText, type Shelf } from '../selling/host';
 import { hostReadsText } from '../selling/hosting';
+import { isRawPersonal, saltContent, saltText } from '../selling/salt';
 import { storeFile, type Keeper } from '../selling/upload';
 import { loadEditionCheck } from './edition-check';
 import { publicFileName } from '../inspection/hidden-names';
@@ -95,6 +96,7 @@ async function publishingForm(code: string, corrected?: api.Edition): Promise<Fo
       file = chosen;
       if (!corrected) answers.date = dateInName(chosen.name) ?? answers.date;
     },
+    warn: () => isRawPersonal(asset) && saltText(),
     check(digest) {
       if (!file?.size) return t('文件为空。', 'This file is empty.');
       if (digest === corrected?.content) return t('此文件与原版相同。', 'This is the file that you want to correct.');
@@ -114,6 +116,7 @@ async function publishingForm(code: string, corrected?: api.Edition): Promise<Fo
     signers: () => (isNamed ? [] : asset.owners.map(({ organisation }) => organisation)),
     async prepare(answers, onProgress) {
       await check.requirePassed(answers);
+      await saltContent(asset, answers, file, onProgress);
       if (keeper && file)
         await storeFile(keeper, { asset: code, content: answers.content, file, isEdition: true }, onProgress);
     },

@@ -2,8 +2,10 @@
 <script setup lang="ts">
 import type { api } from '@sanquan/client';
 import { LoadState, may, t, useLoad } from '../../frame';
+import { fileFingerprint } from '../../frame/fingerprint';
 import ActionButtons from '../forms/ActionButtons.vue';
-import { action, type Form } from '../forms/form';
+import { action, type Field, type Form } from '../forms/form';
+import { saltOf } from '../selling/salt';
 import { ChosenFile } from './chosen-file';
 import { needsCommandLine, provenDifferences } from './differences';
 import InspectionCard from './InspectionCard.vue';
@@ -21,7 +23,7 @@ const { code, asset, file, isOffice } = defineProps<{
 }>();
 const loaded = useLoad(() => loadInspections(code, file));
 
-function inspectionForm({ file: registered, seller, latest }: api.FileInspections): Form {
+function inspectionForm({ file: registered = '', seller, latest }: api.FileInspections): Form {
   const contradictions = (result?: Inspection) =>
     isOffice && seller && result ? provenDifferences(seller, result) : [];
   const chosen = new ChosenFile({
@@ -36,15 +38,25 @@ function inspectionForm({ file: registered, seller, latest }: api.FileInspection
     published: (seller ?? latest)?.result.columns,
     remarks: contradictions,
   });
-  const check = (digest: string) =>
-    digest !== registered &&
-    t(
-      '该文件与登记的指纹不符。加盐登记的文件请用命令行检查。',
-      'This file does not have the registered fingerprint. Inspect a salted file on the command line.',
-    );
+  const salt: Field = {
+    name: 'salt',
+    wide: true,
+    label: t('盐值', 'Salt'),
+    initial: saltOf(registered),
+    hint: t(
+      '文件本身与登记的指纹不符。如登记时加过盐，请粘贴所有权人的 .salt 文件中的内容；否则请重新选择文件。',
+      'The file alone does not have the registered fingerprint. If it was salted, paste the text of the owner’s .salt file. Otherwise choose another file.',
+    ),
+    check: (answer) => !/^[\da-f]{64}$/i.test(answer) && t('盐值为 64 位十六进制数。', 'A salt has 64 hexadecimal digits.'),
+    asked: ({ content }) => Boolean(content) && content !== registered,
+  };
   return {
-    fields: [chosen.attach({ name: 'content', kind: 'file', label: t('数据文件', 'Data file'), check })],
-    async prepare(answers) {
+    fields: [chosen.attach({ name: 'content', kind: 'file', label: t('数据文件', 'Data file') }), salt],
+    async prepare(answers, onProgress) {
+      if (answers.salt && chosen.file)
+        answers.content = await fileFingerprint(chosen.file, answers.salt.toLowerCase(), onProgress);
+      if (answers.content !== registered)
+        throw new Error(t('该文件加上此盐值后，与登记的指纹不符。', 'This file and this salt do not give the registered fingerprint.'));
       await chosen.requireExplained(answers);
       if (chosen.result?.inspected === false) throw new Error(notInspectedText(chosen.result));
       if (seller && needsCommandLine(seller))

@@ -39,6 +39,9 @@ const figures = ({ result, made_ms }: api.SignedInspection) => [
         <p v-for="sentence in contradictions" :key="sentence" translate="no">{{ sentence }}</p>
       </NoticeBar>
       <ColumnTable :result="counted.result" :explanations="inspections.seller?.explanations" />
+      <p v-if="counted.result.layout?.hides_columns" class="muted">
+        {{ t('列名未公开，各列按顺序编号。', 'The names of the columns are private, so they are numbered.') }}
+      </p>
       <p v-if="counted.omitted_columns" class="muted">
         {{
           t(

@@ -34,6 +34,10 @@ export class ChosenFile {
 
   constructor(private readonly circumstances: Circumstances) {}
 
+  get file(): File | undefined {
+    return this.#file.value;
+  }
+
   /** Absent while the file is being read. */
   get result(): Inspection | undefined {
     return this.#result.value;

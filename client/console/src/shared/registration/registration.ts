@@ -1,10 +1,12 @@
 // The form that registers one dataset.
 import type { api, wire } from '@sanquan/client';
+import { h } from 'vue';
 import { get, t, text } from '../../frame';
 import { basisPoints, choicesOf, type Answers, type Field, type Share } from '../forms/form';
 import { levelField } from '../governance/decisions';
 import { ChosenFile } from '../inspection/chosen-file';
 import { loadRecords, myId } from '../records/records';
+import { isRawPersonal, saltContent, saltText } from '../selling/salt';
 import { bilingual } from '../sheets/values';
 import { described, descriptionFields, fieldsIn } from './description';
 import { isSeries, updatesFields, updatesOf } from './updates';
@@ -31,13 +33,14 @@ export const makeChosenFile = () =>
   });
 
 /** The statements follow in a second transaction. What would not fit into them must be said before the registration. */
-export async function prepareRegistration(chosen: ChosenFile, answers: Answers): Promise<void> {
+export async function prepareRegistration(chosen: ChosenFile, answers: Answers, onProgress: (part: number) => void): Promise<void> {
   if (!chosen.result) {
     const result = await chosen.finished();
     if (!chosen.hidesColumns(answers)) answers.fields ||= fieldsIn(result);
   }
   await chosen.requireExplained(answers);
   chosen.operations('', answers);
+  await saltContent({ source_class: answers.source_class }, answers, chosen.file, onProgress);
 }
 
 export const registrationFields = ({ sectors }: Registrant, chosen: ChosenFile): Field[] => [
@@ -57,6 +60,7 @@ export const registrationFields = ({ sectors }: Registrant, chosen: ChosenFile):
     label: t('数据来源', 'Kind of data'),
     choices: choicesOf('ENTERPRISE_DATA', 'PUBLIC_DATA', 'PERSONAL_DATA'),
     hint: t('个人数据须脱敏后才能出售。', 'Personal data must be desensitised before it is sold.'),
+    view: ({ source_class }) => (isRawPersonal({ source_class }) ? h('p', { class: 'desk-hint' }, saltText()) : undefined),
   },
   {
     ...levelField('GENERAL'),

@@ -4,7 +4,7 @@ import { readBinaryWorkbook } from '../sheets/binary-workbook';
 import type { Row } from '../sheets/cells';
 import { CsvRows, separatorOf } from '../sheets/csv';
 import { guessEncoding } from '../sheets/encoding';
-import { isCutOff, readHtmlTables } from '../sheets/html-table';
+import { isCutOff, outsideCells, readHtmlTables } from '../sheets/html-table';
 import { readWorkbook } from '../sheets/workbook';
 import { budget, Parts } from '../sheets/workbook-parts';
 import { Counter, innerName, TABLES_MAX } from './counter';
@@ -62,23 +62,30 @@ class FileTables {
 
   private readText(text: string, name: string): void {
     const start = text.slice(0, 1 << 16).trimStart();
-    if (isPage(start)) return this.addSheets([{ name: '', rows: isCutOff(text) ? [] : readHtmlTables(text) }], name);
+    if (isPage(start)) return this.readPage(text, name);
     if (isOtherFormat(start.slice(0, 1024))) return;
     if (/^(\{\s*["}]|\[\s*([-{[\]"\d]|null))/.test(start))
       new JsonTables(new JsonTokens(text), this.counter, name).read();
     else new Layout(this.counter, name, true).read(csvLines(text));
   }
 
+  private readPage(page: string, name: string): void {
+    if (isCutOff(page)) return;
+    this.addSheets([{ name: '', rows: readHtmlTables(page) }], name);
+    this.counter.addText(outsideCells(page));
+  }
+
   private readXls(bytes: Uint8Array, name: string): void {
-    this.addSheets(readBinaryWorkbook(bytes, true), name);
+    const noteUnread = (part: string) => this.counter.noteUnread(innerName(name, part));
+    this.addSheets(readBinaryWorkbook(bytes, true, noteUnread), name);
     const text = new TextDecoder('latin1').decode(bytes);
     if (XLS_EXTRAS.some((mark) => text.includes(mark)))
-      this.counter.noteUnread(innerName(name, '#comments-and-objects'));
+      noteUnread('#comments-and-objects');
   }
 
   private readXlsx(bytes: Uint8Array, names: string[], outer: string): void {
     const parts = new Parts(bytes);
-    this.addSheets(readWorkbook(bytes, true, parts), outer);
+    this.addSheets(readWorkbook(bytes, true, parts, (rest) => this.counter.addText(rest)), outer);
     for (const part of Object.values(unzipSync(bytes, { filter: ({ name }) => DESCRIBING_PARTS.test(name) })))
       this.counter.addText(decoded(part));
     for (const name of names.map((part) => part.replace(/\\/g, '/')))

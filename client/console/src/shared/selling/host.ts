@@ -3,6 +3,7 @@ import { Problem, sizeText, t } from '../../frame';
 import { sellerProblem } from '../downloads/seller';
 import { askSigned } from '../downloads/signed';
 import { myId, RECORDS_MAX } from '../records/records';
+import { saltHeader } from './salt';
 import { wrongFileText, type Keeper } from './upload';
 
 const PIECE_BYTES_MAX = 4 << 20;
@@ -40,9 +41,9 @@ function inSellersWords(error: unknown): Problem {
   return new Problem(status, code, own[code] ?? message);
 }
 
-async function askHost<T>(host: string, path: string, body?: Blob): Promise<T> {
+async function askHost<T>(host: string, path: string, body?: Blob, headers?: Record<string, string>): Promise<T> {
   try {
-    const answer = await askSigned(host, path, { body, signal: AbortSignal.timeout(PIECE_TIMEOUT_MS) });
+    const answer = await askSigned(host, path, { body, headers, signal: AbortSignal.timeout(PIECE_TIMEOUT_MS) });
     if (Number(answer.headers.get('Content-Length')) <= ANSWER_BYTES_MAX) return await answer.json();
     await answer.body?.cancel();
     throw sellerProblem('SELLER_ANSWER_INVALID');
@@ -56,7 +57,7 @@ export const hostKeeper = (host: string): Keeper => ({
   pieceBytesMax: PIECE_BYTES_MAX,
   async takePiece({ asset, content, file }, offset, piece) {
     const path = shelfPath('files', asset, content, file.size, offset);
-    const answer = await askHost<{ received: string; stored: boolean }>(host, path, piece);
+    const answer = await askHost<{ received: string; stored: boolean }>(host, path, piece, saltHeader(content));
     const received = Number(answer.received);
     if (!answer.stored && !(received >= 0 && received <= file.size)) throw sellerProblem('SELLER_ANSWER_INVALID');
     return { received, isStored: answer.stored };

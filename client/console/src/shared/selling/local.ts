@@ -3,6 +3,7 @@ import { keyAlgorithm, type wire } from '@sanquan/client';
 import { explain, Problem, status, t } from '../../frame';
 import { credentials } from '../../frame/session';
 import { myId } from '../records/records';
+import { saltHeader } from './salt';
 import { wrongFileText, type Keeper } from './upload';
 
 const PIECE_BYTES = 1 << 20;
@@ -20,9 +21,9 @@ function sentenceOf(code: string): string {
   return own[code] ?? explain(code);
 }
 
-async function askConsole<T>(path: string, body?: Blob): Promise<T> {
+async function askConsole<T>(path: string, body?: Blob, headers?: Record<string, string>): Promise<T> {
   // Under the page's own policy, a browser may hide the Origin that the console insists on.
-  const request = { method: 'POST', body, referrerPolicy: 'same-origin' } as const;
+  const request = { method: 'POST', body, headers, referrerPolicy: 'same-origin' } as const;
   const answer = await fetch(`/delivery/${myId()}/${path}`, request).catch(() => undefined);
   if (answer?.ok) return answer.json();
   const { code = 'UNREACHABLE' } = (await answer?.json().catch(() => undefined)) ?? {};
@@ -43,7 +44,7 @@ export const localKeeper: Keeper = {
   pieceBytesMax: PIECE_BYTES,
   async takePiece({ asset, content, file, isEdition }, offset, piece) {
     if (piece.size)
-      await askConsole(`${isEdition ? 'editions' : 'files'}/${asset}/${content}/${file.size}/${offset}`, piece);
+      await askConsole(`${isEdition ? 'editions' : 'files'}/${asset}/${content}/${file.size}/${offset}`, piece, saltHeader(content));
     return { received: offset + piece.size, isStored: offset + piece.size === file.size };
   },
   takeSample: (asset, { bytes }) => askConsole(`samples/${asset}`, bytes),

@@ -9,6 +9,8 @@ import { numberFormat, shownNumber, shownText, type NumberFormat } from './numbe
 const TYPE = {
   formula: 0x06,
   eof: 0x0a,
+  header: 0x14,
+  footer: 0x15,
   date1904: 0x22,
   filePass: 0x2f,
   codePage: 0x42,
@@ -39,6 +41,8 @@ const CELL_TYPES = [
   TYPE.formula,
 ];
 const [EXCEL_97, WORKSHEET, CALCULATE_ON_LOAD, NO_WORKSHEET, HIDDEN_SHEET] = [0x600, 0x10, 2, 0xff00, 3];
+/** A page header that has only a code such as &P, for the page's number. */
+const BARE_HEADER_BYTES_MAX = 7;
 const ERRORS: Record<number, string> = {
   0: '#NULL!',
   7: '#DIV/0!',
@@ -67,6 +71,8 @@ class BinaryWorkbook extends Grid {
   readonly formats = new Map<number, NumberFormat>();
   readonly formatIds: number[] = [];
   readonly wantedSheets: { offset: number; name: string }[] = [];
+  readonly usedStrings = new Set<number>();
+  hasPageHeaders = false;
   place = { row: 1, column: 0, style: 0 };
   awaitsCalculation = false;
 
@@ -109,6 +115,7 @@ class BinaryWorkbook extends Grid {
     if (type === TYPE.filePass) throw new Error('the workbook is encrypted');
     if (type === TYPE.codePage && isOld) records.codePage = this.word();
     if (type === TYPE.date1904) this.countsFrom1904 = this.word() !== 0;
+    if (type === TYPE.header || type === TYPE.footer) this.hasPageHeaders ||= records.left > BARE_HEADER_BYTES_MAX;
     if (type === TYPE.uncalced) this.awaitsCalculation = true;
     if (type === TYPE.format) this.formatCodes.set(this.word(), records.text(isOld ? 1 : 2));
     if (type === TYPE.xf) this.formatIds.push(records.number(4) >>> 16);
@@ -131,7 +138,11 @@ class BinaryWorkbook extends Grid {
   readCell(type: number): void {
     const { records } = this;
     this.place = { row: this.word() + 1, column: this.word(), style: this.word() };
-    if (type === TYPE.labelSst) this.putValue(this.strings[records.number(4)]);
+    if (type === TYPE.labelSst) {
+const index = records.number(4);
+this.usedStrings.add(index);
+this.putValue(this.strings[index]);
+}
     if (type === TYPE.label || type === TYPE.rString) this.putValue(records.text(2));
     if (type === TYPE.number) this.putValue(doubleOf(records.number(4), records.number(4)));
     if (type === TYPE.boolErr) this.putShown(truthOrError(records.number(1), records.number(1) !== 0));
@@ -175,7 +186,11 @@ class BinaryWorkbook extends Grid {
 }
 
 /** Some portals export the bare stream, without its container. */
-export function readBinaryWorkbook(bytes: Uint8Array, withHidden = false): { name: string; rows: Row[] }[] {
+export function readBinaryWorkbook(bytes: Uint8Array, withHidden = false, onUnread?: (part: string) => void): { name: string; rows: Row[] }[] {
   const stream = bytes[0] === 0xd0 ? readCompoundStream(bytes, ['workbook', 'book']) : bytes;
-  return Object.assign(new BinaryWorkbook(new BiffRecords(stream)), { withHidden }).read();
+  const book = Object.assign(new BinaryWorkbook(new BiffRecords(stream)), { withHidden });
+  const sheets = book.read();
+  if (book.hasPageHeaders) onUnread?.('#page-headers');
+  if (book.strings.some((text, at) => text.trim() && !book.usedStrings.has(at))) onUnread?.('#deleted-cells');
+  return sheets;
 }

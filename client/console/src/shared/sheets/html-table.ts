@@ -88,6 +88,17 @@ export function isCutOff(page: string): boolean {
   return !/<\/(table|html)/.test(lower.slice(lower.lastIndexOf('<td') + 1));
 }
 
+/** All but the text of the cells. A cell's attributes only repeat its value, but a link or a comment inside it may hold more. */
+export function outsideCells(page: string): string {
+  let isInCell = false;
+  return page.replace(/<[^<]*/g, (part) => {
+    const opensCell = /^<t[dh]\b/i.test(part);
+    isInCell = opensCell || (isInCell && !/^<\/?(t[dh]|table)\b/i.test(part));
+    if (opensCell) return '';
+    return isInCell ? part.slice(0, part.indexOf('>') + 1) : part;
+  });
+}
+
 /** The rows of all tables, one below the other. */
 export function readHtmlTables(page: string): Row[] {
   const tables = new HtmlTables();

@@ -19,6 +19,9 @@ const richText = (item?: XmlNode) =>
     [item, ...(item?.children.filter(({ name }) => name === 'r') ?? [])].map((run) => child(run, 't')?.text).join(''),
   );
 
+const wholeText = ({ attributes, text, children }: XmlNode): string =>
+  [...Object.values(attributes), text, ...children.map(wholeText)].join(';');
+
 /** Libraries that cannot calculate store 0 as each result, and ask the next program to recalculate. */
 const awaitsCalculation = ({ attributes }: XmlNode) =>
   isTrue(attributes.fullCalcOnLoad) || !isTrue(attributes.calcCompleted ?? '1');
@@ -32,6 +35,8 @@ function rangeOf(written = ''): Range {
 
 class Workbook extends Grid {
   readonly strings: string[] = [];
+  readonly usedStrings = new Set<number>();
+  readonly besideCells: string[] = [];
   styles: NumberFormat[] = [];
   awaitsCalculation = false;
 
@@ -62,7 +67,10 @@ class Workbook extends Grid {
     if (type === 'n' && stored.trim()) return [shownNumber(stored, format, this.countsFrom1904), stored];
     let text: string | undefined = unescaped(stored);
     if (type === 'inlineStr') text = richText(child(cell, 'is'));
-    if (type === 's' && stored) text = this.strings[Number(stored)];
+    if (type === 's' && stored) {
+text = this.strings[Number(stored)];
+this.usedStrings.add(Number(stored));
+}
     if (text === undefined) throw new Error('a shared string is missing');
     return [type === 'e' ? text : shownText(text, format), text];
   }
@@ -84,7 +92,11 @@ class Workbook extends Grid {
   readSheet(path: string): Row[] {
     const [rows, formulas]: [Row[], Parameters<Workbook['readRow']>[2]] = [[], []];
     let [number, isStale] = [0, this.awaitsCalculation];
+    const keep = (node: XmlNode) => this.besideCells.push(wholeText(node));
     this.parts.read(path, {
+headerFooter: keep,
+autoFilter: keep,
+dataValidations: keep,
       row: (stored) => {
         number = Number(stored.attributes.r) || number + 1;
         const row = { number, cells: [], earlier: [], copies: [], countsFrom1904: this.countsFrom1904 };
@@ -115,6 +127,8 @@ export function readWorkbook(
   bytes: Uint8Array,
   withHidden = false,
   parts = new Parts(bytes),
+  /** Gets the text that no cell shows: page headers, filters, lists of choices and the strings of deleted cells. */
+  onRest?: (text: string) => void,
 ): { name: string; rows: Row[] }[] {
   const book = Object.assign(new Workbook(parts), { withHidden });
   const main = parts.has('_rels/.rels') ? parts.links('').find(({ type }) => type === 'officeDocument') : undefined;
@@ -131,7 +145,9 @@ export function readWorkbook(
     if (link.type === 'sharedStrings') parts.read(link.path, { si: (item) => book.strings.push(richText(item)) });
     if (link.type === 'styles') book.readStyles(link.path);
   }
-  return entries
+  const sheets = entries
     .filter(({ state = 'visible', id = '' }) => (withHidden && paths.has(id)) || state === 'visible')
     .map(({ name = '', id = '' }) => ({ name, rows: book.readSheet(paths.get(id) ?? '') }));
+  onRest?.([...book.besideCells, ...book.strings.filter((_, at) => !book.usedStrings.has(at))].join('\n'));
+  return sheets;
 }

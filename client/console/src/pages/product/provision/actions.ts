@@ -3,8 +3,10 @@ import type { api, wire } from '@sanquan/client';
 import { t } from '../../../frame';
 import { action, reasonField, withReason, type Field, type Form } from '../../../shared/forms/form';
 import { ChosenFile } from '../../../shared/inspection/chosen-file';
+import { publicFileName } from '../../../shared/inspection/hidden-names';
 import { provisionFields, provisionOperation, termsIn, type ProvisionTerms } from '../../../shared/provision/provision';
 import { contentOperation } from '../../../shared/registration/registration';
+import { isRawPersonal, saltContent, saltText } from '../../../shared/selling/salt';
 
 /** An entry from a catalogue gets its file here. */
 export function provisionForm({ code, asset, dataset: { dataset } }: api.Asset, before?: ProvisionTerms): Form {
@@ -21,7 +23,8 @@ export function provisionForm({ code, asset, dataset: { dataset } }: api.Asset, 
     name: 'content',
     kind: 'file',
     label: t('数据文件', 'Data file'),
-    chosen: ({ name }, answers) => (answers.file = name),
+    chosen: ({ name }, answers) => (answers.file = publicFileName(name, asset.source_class)),
+    warn: () => isRawPersonal(asset) && saltText(),
   };
   const name: Field = {
     name: 'file',
@@ -42,7 +45,10 @@ export function provisionForm({ code, asset, dataset: { dataset } }: api.Asset, 
       name,
     ],
     signers: () => asset.owners.map(({ organisation }) => organisation),
-    prepare: (answers) => inspected.requireExplained(answers),
+    async prepare(answers, onProgress) {
+await inspected.requireExplained(answers);
+await saltContent(asset, answers, inspected.file, onProgress);
+},
     operations(answers) {
       const terms = termsIn(answers, answers.file);
       if (terms.way === 'shared') terms.offices?.unshift(...(before?.offices ?? []));

@@ -25,6 +25,7 @@ import TariffNotice from '../../../shared/listings/TariffNotice.vue';
 import { statedVat, vatFields } from '../../../shared/listings/vat';
 import { myId, type Asset, type Grant } from '../../../shared/records/records';
 import { contentOperation } from '../../../shared/registration/registration';
+import { isRawPersonal, saltContent, saltText } from '../../../shared/selling/salt';
 import { loadChoices } from '../../../shared/statements/fields';
 import { audienceField, furtherAudienceField } from '../../../shared/selling/audience';
 import { loadArrangement } from '../../../shared/selling/delivery';
@@ -86,11 +87,15 @@ export function prepare(asset: Asset, grant: Grant): Action[] {
 
 /** Imported catalogue entries have no fingerprint, and may lack an officer. */
 export const addFile = ({ code, asset }: Asset) =>
-  primary(t('补充数据文件', 'Add the data file'), () => ({
-    fields: [{ name: 'content', kind: 'file', label: t('数据文件', 'Data file') }],
+  primary(t('补充数据文件', 'Add the data file'), () => {
+let file: File | undefined;
+return {
+note: isRawPersonal(asset) ? saltText() : undefined,
+    fields: [{ name: 'content', kind: 'file', label: t('数据文件', 'Data file'), chosen: (one) => (file = one) }],
+prepare: (answers, onProgress) => saltContent(asset, answers, file, onProgress),
     signers: () => asset.owners.map((owner) => owner.organisation),
     operations: ({ content }) => [contentOperation(code, asset, content)],
-  }));
+  };});
 
 /** Each other owner gets what the grant promises, rounded up, and the operator gets the rest. */
 function suggestedSplit({ asset }: Asset, grant: Grant, leastShare: number): Share[] {

@@ -4,6 +4,7 @@ import { shallowRef } from 'vue';
 import { go, t, useLoad } from '../../../frame';
 import ActionForm from '../../../shared/forms/ActionForm.vue';
 import type { Answers, Field, Form } from '../../../shared/forms/form';
+import { publicFileName } from '../../../shared/inspection/hidden-names';
 import { provisionFields, provisionOperation, termsIn } from '../../../shared/provision/provision';
 import { makeSuggester } from '../../../shared/registration/description';
 import {
@@ -51,14 +52,14 @@ function fields(): Field[] {
 
 const form = (): Form => ({
   fields: fields(),
-  async prepare(answers) {
-    await prepareRegistration(inspected, answers);
+  async prepare(answers, onProgress) {
+    await prepareRegistration(inspected, answers, onProgress);
     await requireNewIdentifier(register(answers), registered);
     delivery = await loadDeliveryOperations(outlets, answers);
   },
   operations: (answers) => [register(answers)],
   sequel: (code, answers) => [
-    provisionOperation(code, termsIn(answers, file.value?.name ?? '')),
+    provisionOperation(code, termsIn(answers, publicFileName(file.value?.name ?? '', answers.source_class))),
     ...(delivery?.(code) ?? []),
     ...inspected.operations(code, answers),
   ],

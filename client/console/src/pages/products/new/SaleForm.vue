@@ -84,8 +84,8 @@ async function takeFile(chosen: File, answers: Answers) {
 
 const form = (): Form => ({
   fields: saleFields(registrant, outlets, inspected, { checkSample, checkHost }),
-  async prepare(answers) {
-    await prepareRegistration(inspected, answers);
+  async prepare(answers, onProgress) {
+    await prepareRegistration(inspected, answers, onProgress);
     while (sample.loading) await sample.reload();
     const mistake = answers.sample && checkSample(answers.sample, answers);
     if (mistake) throw new Error(mistake);

@@ -1,7 +1,7 @@
 // Gives the registered rows of a spreadsheet their files, and works out what is left to sign for each.
 import type { api, wire } from '@sanquan/client';
 import { errorText, get, t } from '../../../frame';
-import { openHasher } from '../../../frame/fingerprint';
+import { fileFingerprint } from '../../../frame/fingerprint';
 import { findingsOf, findingText, inspect, type Inspection } from '../../../shared/inspection/result';
 import { inspectionOperation } from '../../../shared/inspection/signed';
 import { checkLength, linesOf, provisionOperation, type ProvisionTerms } from '../../../shared/provision/provision';
@@ -100,16 +100,10 @@ function termsOf({ number, operation }: Entry, { table, columns, findOffice }: S
   return { ...stated, way: 'shared', offices };
 }
 
-async function fingerprintOf(file: File): Promise<string> {
-  const [hasher, reader] = [await openHasher(), file.stream().getReader()];
-  for (let piece = await reader.read(); !piece.done; piece = await reader.read()) hasher.update(piece.value);
-  return hasher.finish();
-}
-
 const examined = new WeakMap<File, { content: string; result: Inspection }>();
 
 async function examine(file: File) {
-  const found = examined.get(file) ?? { content: await fingerprintOf(file), result: await inspect(file) };
+  const found = examined.get(file) ?? { content: await fileFingerprint(file), result: await inspect(file) };
   examined.set(file, found);
   return found;
 }
@@ -125,6 +119,8 @@ function requireNoIdentifiers(result: Inspection): void {
 
 /** An entry that is registered without its file can get one only after its certificate, so such a row waits. */
 export async function attachFile(entry: Entry, named: NamedFiles): Promise<void> {
+  // Personal data gets its file, and a salt, on its own page.
+  if (entry.operation.register_asset?.source_class === 'PERSONAL_DATA') return;
   const name = named.table.rows.find(({ number }) => number === entry.number)?.cells[named.columns.file];
   try {
     const file = findFile(baseName(name), named);
