@@ -30,12 +30,7 @@ async function register(desk) {
   await fillSale(desk, VISITS, { 'Kind of data': { option: 'PERSONAL_DATA' }, Title: 'Visits' });
   await desk.sees('Not read in full: Wang Fang.pdf');
   await stage.shot(desk.page, 'personal-form');
-  const isUpload = (answer) => new RegExp(`/files/.*/${VISITS.buffer.length}/0$`).test(answer.url()) && answer.ok();
-  const [saved] = await Promise.all([
-    desk.page.waitForEvent('download'),
-    desk.page.waitForResponse(async (answer) => isUpload(answer) && (await answer.json()).stored !== false),
-    desk.submit(),
-  ]);
+  const [saved] = await Promise.all([desk.page.waitForEvent('download'), desk.submit()]);
   assert.equal(saved.suggestedFilename(), 'Wang Fang.zip.salt');
   return readFileSync(await saved.path(), 'utf8').trim();
 }
@@ -61,7 +56,12 @@ async function desensitise() {
 }
 
 async function sellAndWithdraw(grant) {
-  const consent = await story.attest(CLINIC, 'consent', { subject: `asset/${asset}` }, { person: PAPER, account: PROVIDER });
+  const consent = await story.attest(
+    CLINIC,
+    'consent',
+    { subject: `asset/${asset}` },
+    { person: PAPER, account: PROVIDER },
+  );
   const split = [{ part: 'OWNER', organisation: CLINIC, basis_points: 10_000 }];
   const listing = await stage.play('listing', [CLINIC, asset, CLINIC, grant], { split });
   const order = await stage.play('order', [cast.buyer, listing]);
@@ -72,7 +72,7 @@ async function sellAndWithdraw(grant) {
 }
 
 before(async () => {
-  stage = await startStage({ portal: { host: true }, flags: ['--policy', 'yunnan'] });
+  stage = await startStage({ forward: true, flags: ['--policy', 'yunnan'] });
   story = new Story(stage);
   await story.join(CLINIC, '湖滨诊所', 'Lake Clinic');
   await story.join(cast.buyer, '滇池轮渡有限公司', 'Lake Ferry');
@@ -80,10 +80,11 @@ before(async () => {
 });
 after(() => stage.close());
 
-test('the fingerprint is salted, the host takes the file, and no request has a name or the plain fingerprint', async () => {
+test('the fingerprint is salted, and no request has a name or the plain fingerprint', async () => {
   const sent = [];
-  clinic.page.on('request', (one) => sent.push(one.url(), one.url().includes('/uploads/') ? '' : one.postData()));
+  clinic.page.on('request', (one) => sent.push(one.url(), one.postData()));
   salt = await register(clinic);
+  await clinic.sees('Inside the file');
   asset = clinic.page.url().split('/').pop();
   const entry = await stage.play('get', [`/v1/assets/${asset}`]);
   const { inspections } = await stage.play('get', [`/v1/assets/${asset}/inspections`]);
@@ -92,14 +93,20 @@ test('the fingerprint is salted, the host takes the file, and no request has a n
   assert.deepEqual([salt.length, content], [64, hashed(salt)]);
   assert.doesNotMatch(JSON.stringify([sent, entry, inspections]), new RegExp(`${hashed('')}|${salt}|Wang.Fang|nights`));
   await clinic.sees('Not read in full');
+  await clinic.sees('The names of the columns are private');
   await read(clinic, 'registered');
 });
 
-test('a seller’s own computer takes a salted file too', async () => {
-  await story.join(cast.seller, '山地诊所', 'Hill Clinic');
-  const seller = await openDesk(stage, cast.seller, { address: await stage.portal.ownConsole() });
-  assert.notEqual(await register(seller), salt);
-  await seller.page.context().close();
+test('a seller’s own computer takes a salted edition only with its salt', async () => {
+  const url = new URL(`/delivery/${CLINIC}/editions/${asset}/${content}/${VISITS.buffer.length}/0`, stage.url);
+  for (const [given, code] of [
+    ['', 'WRONG_CONTENT'],
+    ['ab', 'BAD_REQUEST'],
+    [salt, undefined],
+  ]) {
+    const headers = { Origin: url.origin, 'X-Sanquan-Salt': given };
+    assert.equal((await (await fetch(url, { method: 'POST', headers, body: VISITS.buffer })).json()).code, code);
+  }
 });
 
 test('an office counts the file with its salt, and with no other', async () => {
@@ -118,13 +125,18 @@ test('after a withdrawal, the buyer sees why its licence is barred, and confirms
   const buyer = await openDesk(stage, cast.buyer, { address: '#/purchases/licences' });
   await buyer.sees('A person has withdrawn consent');
   await read(buyer, 'licences');
-  for (const at of ['purchases', 'purchases/holdings', `product/${asset}`]) { await buyer.visit(at); await buyer.page.waitForTimeout(2000); await stage.shot(buyer.page, 'x-'+at.slice(0,11).replace('/','-')); } // TEMP
+  await buyer.visit('purchases');
+  await buyer.sees('A person has withdrawn consent');
+  assert.doesNotMatch(await buyer.main.innerText(), /Running|no end/);
   await buyer.visit('inbox?kind=delete-copy');
   await buyer.sees('Delete the copies');
   await read(buyer, 'task');
-  await buyer.main.locator('button.primary, .el-button--primary').first().click(); await buyer.form.waitFor(); await stage.shot(buyer.page, 'x-confirm'); await buyer.submit(); // TEMP
+  await buyer.act('Confirm the deletion', {});
   await clinic.visit(`trace/${asset}`);
-  await clinic.page.locator('[data-test=deletions]').getByText(/^Confirmed/).waitFor();
+  await clinic.page
+    .locator('[data-test=deletions]')
+    .getByText(/^Confirmed/)
+    .waitFor();
   await read(clinic, 'trace');
 });
 

@@ -153,10 +153,11 @@ test('a correction replaces the open file, and a withdrawal ends it', async () =
   await bureau.sees('CC0');
   await bureau.act('Withdraw the dataset', { Reason: 'Out of date' });
   await bureau.sees('Provide it without a price');
+  await bureau.sees('so nobody gets the file');
   await stage.shot(bureau.page, 'provide-withdrawn');
   assert.equal((await stage.portal.ask(`/open/${spots}/any.csv`)).status, 410);
   await visitor.visit(`product/${spots}`);
-  await visitor.page.waitForTimeout(2000); // TEMP
+  await visitor.sees('This dataset was withdrawn');
   await read(visitor, 'gone');
 });
 

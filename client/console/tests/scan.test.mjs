@@ -37,11 +37,22 @@ for (const { name, text, base64, expect } of VECTORS)
 
 function workbookWith(part, end, xml) {
   const parts = unzipSync(CASES['merged cells'].file);
-  return zipSync({ ...parts, [part]: Buffer.from(Buffer.from(parts[part]).toString().replace(end, xml + end)) });
+  return zipSync({
+    ...parts,
+    [part]: Buffer.from(
+      Buffer.from(parts[part])
+        .toString()
+        .replace(end, xml + end),
+    ),
+  });
 }
 
 const BESIDE_CELLS = {
-  'a page header': workbookWith('sheets/sheet 1.xml', '</worksheet>', '<headerFooter><oddHeader>&amp;CCall 13912966274</oddHeader></headerFooter>'),
+  'a page header': workbookWith(
+    'sheets/sheet 1.xml',
+    '</worksheet>',
+    '<headerFooter><oddHeader>&amp;CCall 13912966274</oddHeader></headerFooter>',
+  ),
   'a deleted cell': workbookWith('xl/sharedStrings.xml', '</sst>', '<si><t>650102197202243774</t></si>'),
   'text around a table': '<html><p>Call 13912966274</p><table><tr><th>shop<th>kg<tr><td>Dali<td>1</table></html>',
 };

@@ -68,7 +68,13 @@ export function binaryWorkbook(rows, merge, { deleted = [], header = '&P' } = {}
       ...strings.map((text) => record(0x3c, ...wide(text))),
       record(0x0a),
     ]);
-  const sheet = [record(0x809, words(0x600, 0x10)), record(0x14, ...wide(header)), ...cells, record(0xe5, words(1, ...merge)), record(0x0a)];
+  const sheet = [
+    record(0x809, words(0x600, 0x10)),
+    record(0x14, ...wide(header)),
+    ...cells,
+    record(0xe5, words(1, ...merge)),
+    record(0x0a),
+  ];
   const container = CFB.utils.cfb_new();
   CFB.utils.cfb_add(container, 'Workbook', Buffer.concat([globals(globals(0).length), ...sheet]));
   return CFB.write(container, { type: 'buffer' });

@@ -92,9 +92,9 @@ Result<boost::json::object> LocalDelivery::perform(const ServerRequest& request)
         return fail(Code::kBadRequest,
                     "size and offset are numbers of bytes, and a salt has 64 hexadecimal digits");
     }
-    SANQUAN_TRY(
-        seller::save_upload_piece(folder, chain.content_hash(),
-                                  {words[2], words[3], *size, *offset, request.body, is_edition, *salt}));
+    SANQUAN_TRY(seller::save_upload_piece(
+        folder, chain.content_hash(),
+        {words[2], words[3], *size, *offset, request.body, is_edition, *salt}));
     return boost::json::object();
 }
 

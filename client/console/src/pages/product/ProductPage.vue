@@ -1,7 +1,19 @@
 <!-- The one page of a product, from its registration on. Each reader gets the tabs that it has a use for. -->
 <script setup lang="ts">
 import { computed, defineAsyncComponent, watchEffect } from 'vue';
-import { link, LoadState, me, PageTabs, route, sectorName, SignInPrompt, t, text, useLoad } from '../../frame';
+import {
+  link,
+  LoadState,
+  me,
+  NoticeBar,
+  PageTabs,
+  route,
+  sectorName,
+  SignInPrompt,
+  t,
+  text,
+  useLoad,
+} from '../../frame';
 import { showsOwnProduct, titles } from '../../frame/header/menu';
 import ActionDialog from '../../shared/forms/ActionDialog.vue';
 import OfferTab from './OfferTab.vue';
@@ -36,7 +48,7 @@ const tabs = computed(() =>
     { id: 'offer', title: t('商品介绍', 'Offer'), isShown: product.value },
     {
       id: 'sale',
-      title: provision.value ? t('提供与交付', 'Provision') : t('销售与交付', 'Sale'),
+      title: provision.value || loaded.data?.isWithdrawn ? t('提供与交付', 'Provision') : t('销售与交付', 'Sale'),
       isShown: isOwn.value || (me.value && !product.value && !provision.value) || route.query.tab === 'sale',
     },
     { id: 'customers', title: t('客户', 'Customers'), isShown: manages.value },
@@ -70,6 +82,9 @@ const tab = computed(() => {
   </div>
   <LoadState :of="loaded">
     <template v-if="asset">
+      <NoticeBar v-if="loaded.data?.isWithdrawn && tab !== 'sale'" kind="warn" :title="t('该数据已撤回', 'This dataset was withdrawn')">
+        {{ t('文件已无法下载，登记信息仍可查看。', 'Its file can no longer be downloaded. Its record remains.') }}
+      </NoticeBar>
       <PageTabs :label="t('产品栏目', 'Sections of the product')" :current="tab" :tabs="tabs" />
       <OfferTab v-if="tab === 'offer' && product" :product="product" :manages="manages" />
       <DatasetTab v-else-if="tab === 'dataset' && provision" :provision="provision" />

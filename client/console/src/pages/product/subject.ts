@@ -1,6 +1,6 @@
 // What the address of a product's page names: a listing, or an asset that may have none yet.
 import type { api } from '@sanquan/client';
-import { get, me } from '../../frame';
+import { get, hasRules6, me } from '../../frame';
 import { loadOffers } from '../../shared/listings/offers';
 import { inOrder } from '../../shared/listings/products';
 import { loadProvision, type Provision } from '../../shared/provision/provision';
@@ -23,6 +23,14 @@ interface Subject {
   asset?: api.Asset;
   product?: Product;
   provision?: Provision;
+  /** It was open, so links to it remain. */
+  isWithdrawn?: boolean;
+}
+
+async function wasWithdrawn({ code, dataset }: api.Asset): Promise<boolean> {
+  if (!hasRules6() || dataset.dataset?.access !== 'PUBLIC') return false;
+  const answer = await get<api.OpenFileAnswer>(`/v1/open/${code}`).catch(() => undefined);
+  return Boolean(answer?.gone);
 }
 
 export async function loadSubject(id: string, earlier: boolean): Promise<Subject> {
@@ -30,6 +38,7 @@ export async function loadSubject(id: string, earlier: boolean): Promise<Subject
   const product = await (isListingId(id) ? loadProduct(id, earlier) : findProduct(id).catch(() => undefined));
   try {
     const asset = product?.asset ?? (await get<api.Asset>(`/v1/assets/${encodeURIComponent(id)}`));
+    if (!product && !asset.provision) return { asset, isWithdrawn: await wasWithdrawn(asset) };
     return { product, asset, provision: asset.provision && (await loadProvision(asset.code)) };
   } catch (error) {
     // A visitor may read about data on application, although its record is for members.

@@ -57,7 +57,7 @@ const renewal = ({ asset, renews, running, blocked_by }: api.Holding) =>
         <p v-if="item.blocked_by">{{ barText(item.blocked_by) }}</p>
         <p class="desk-facts">
           <bdi v-if="planOf(item)?.name" translate="no">{{ planName(planOf(item)) }}</bdi>
-          <span>{{ t('期限至', 'Until') }} {{ date(item.until_ms) }}</span>
+          <span v-if="!item.blocked_by">{{ t('期限至', 'Until') }} {{ date(item.until_ms) }}</span>
           <span v-if="item.uses_left">{{ t('剩余次数：', 'Uses left: ') + count(item.uses_left) }}</span>
         </p>
       </div>

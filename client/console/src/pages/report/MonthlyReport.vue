@@ -198,7 +198,10 @@ h3 {
     font-size: 11px;
   }
   .paper :deep(.table :is(th, td)) {
-    padding-block: 4px;
+    padding-block: 3px;
+  }
+  .paper :deep(:is(.card, .stat)) {
+    padding-block: 6px;
   }
   .paper :deep(.stat > strong) {
     font-size: 15px;

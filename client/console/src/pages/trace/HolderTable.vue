@@ -45,8 +45,8 @@ defineProps<{ asset: api.TracedAsset }>();
             </td>
             <td>{{ one.newest_edition ?? '–' }}</td>
             <td>
-              {{ date(one.until_ms) }}
               <div v-if="one.blocked_by" class="muted">{{ barText(one.blocked_by) }}</div>
+              <template v-else>{{ date(one.until_ms) }}</template>
             </td>
             <td class="no-print"><ActionButtons :actions="[proofAction(asset.code, one.holder)]" /></td>
           </tr>

@@ -47,7 +47,8 @@ function inspectionForm({ file: registered = '', seller, latest }: api.FileInspe
       '文件本身与登记的指纹不符。如登记时加过盐，请粘贴所有权人的 .salt 文件中的内容；否则请重新选择文件。',
       'The file alone does not have the registered fingerprint. If it was salted, paste the text of the owner’s .salt file. Otherwise choose another file.',
     ),
-    check: (answer) => !/^[\da-f]{64}$/i.test(answer) && t('盐值为 64 位十六进制数。', 'A salt has 64 hexadecimal digits.'),
+    check: (answer) =>
+      !/^[\da-f]{64}$/i.test(answer) && t('盐值为 64 位十六进制数。', 'A salt has 64 hexadecimal digits.'),
     asked: ({ content }) => Boolean(content) && content !== registered,
   };
   return {
@@ -56,7 +57,12 @@ function inspectionForm({ file: registered = '', seller, latest }: api.FileInspe
       if (answers.salt && chosen.file)
         answers.content = await fileFingerprint(chosen.file, answers.salt.toLowerCase(), onProgress);
       if (answers.content !== registered)
-        throw new Error(t('该文件加上此盐值后，与登记的指纹不符。', 'This file and this salt do not give the registered fingerprint.'));
+        throw new Error(
+          t(
+            '该文件加上此盐值后，与登记的指纹不符。',
+            'This file and this salt do not give the registered fingerprint.',
+          ),
+        );
       await chosen.requireExplained(answers);
       if (chosen.result?.inspected === false) throw new Error(notInspectedText(chosen.result));
       if (seller && needsCommandLine(seller))

@@ -33,7 +33,11 @@ export const makeChosenFile = () =>
   });
 
 /** The statements follow in a second transaction. What would not fit into them must be said before the registration. */
-export async function prepareRegistration(chosen: ChosenFile, answers: Answers, onProgress: (part: number) => void): Promise<void> {
+export async function prepareRegistration(
+  chosen: ChosenFile,
+  answers: Answers,
+  onProgress: (part: number) => void,
+): Promise<void> {
   if (!chosen.result) {
     const result = await chosen.finished();
     if (!chosen.hidesColumns(answers)) answers.fields ||= fieldsIn(result);
@@ -60,7 +64,8 @@ export const registrationFields = ({ sectors }: Registrant, chosen: ChosenFile):
     label: t('数据来源', 'Kind of data'),
     choices: choicesOf('ENTERPRISE_DATA', 'PUBLIC_DATA', 'PERSONAL_DATA'),
     hint: t('个人数据须脱敏后才能出售。', 'Personal data must be desensitised before it is sold.'),
-    view: ({ source_class }) => (isRawPersonal({ source_class }) ? h('p', { class: 'desk-hint' }, saltText()) : undefined),
+    view: ({ source_class }) =>
+      isRawPersonal({ source_class }) ? h('p', { class: 'desk-hint' }, saltText()) : undefined,
   },
   {
     ...levelField('GENERAL'),

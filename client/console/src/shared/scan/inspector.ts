@@ -79,13 +79,15 @@ class FileTables {
     const noteUnread = (part: string) => this.counter.noteUnread(innerName(name, part));
     this.addSheets(readBinaryWorkbook(bytes, true, noteUnread), name);
     const text = new TextDecoder('latin1').decode(bytes);
-    if (XLS_EXTRAS.some((mark) => text.includes(mark)))
-      noteUnread('#comments-and-objects');
+    if (XLS_EXTRAS.some((mark) => text.includes(mark))) noteUnread('#comments-and-objects');
   }
 
   private readXlsx(bytes: Uint8Array, names: string[], outer: string): void {
     const parts = new Parts(bytes);
-    this.addSheets(readWorkbook(bytes, true, parts, (rest) => this.counter.addText(rest)), outer);
+    this.addSheets(
+      readWorkbook(bytes, true, parts, (rest) => this.counter.addText(rest)),
+      outer,
+    );
     for (const part of Object.values(unzipSync(bytes, { filter: ({ name }) => DESCRIBING_PARTS.test(name) })))
       this.counter.addText(decoded(part));
     for (const name of names.map((part) => part.replace(/\\/g, '/')))

@@ -44,7 +44,11 @@ export const localKeeper: Keeper = {
   pieceBytesMax: PIECE_BYTES,
   async takePiece({ asset, content, file, isEdition }, offset, piece) {
     if (piece.size)
-      await askConsole(`${isEdition ? 'editions' : 'files'}/${asset}/${content}/${file.size}/${offset}`, piece, saltHeader(content));
+      await askConsole(
+        `${isEdition ? 'editions' : 'files'}/${asset}/${content}/${file.size}/${offset}`,
+        piece,
+        saltHeader(content),
+      );
     return { received: offset + piece.size, isStored: offset + piece.size === file.size };
   },
   takeSample: (asset, { bytes }) => askConsole(`samples/${asset}`, bytes),

@@ -12,7 +12,7 @@ export function keepSalt(content: string, salt: string): void {
   try {
     localStorage.setItem(`sanquan.salt.${content}`, salt);
   } catch {
-    // The saved file and the delivery service have it too.
+    // The saved file has it too.
   }
 }
 

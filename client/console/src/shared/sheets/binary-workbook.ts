@@ -139,10 +139,10 @@ class BinaryWorkbook extends Grid {
     const { records } = this;
     this.place = { row: this.word() + 1, column: this.word(), style: this.word() };
     if (type === TYPE.labelSst) {
-const index = records.number(4);
-this.usedStrings.add(index);
-this.putValue(this.strings[index]);
-}
+      const index = records.number(4);
+      this.usedStrings.add(index);
+      this.putValue(this.strings[index]);
+    }
     if (type === TYPE.label || type === TYPE.rString) this.putValue(records.text(2));
     if (type === TYPE.number) this.putValue(doubleOf(records.number(4), records.number(4)));
     if (type === TYPE.boolErr) this.putShown(truthOrError(records.number(1), records.number(1) !== 0));
@@ -186,7 +186,11 @@ this.putValue(this.strings[index]);
 }
 
 /** Some portals export the bare stream, without its container. */
-export function readBinaryWorkbook(bytes: Uint8Array, withHidden = false, onUnread?: (part: string) => void): { name: string; rows: Row[] }[] {
+export function readBinaryWorkbook(
+  bytes: Uint8Array,
+  withHidden = false,
+  onUnread?: (part: string) => void,
+): { name: string; rows: Row[] }[] {
   const stream = bytes[0] === 0xd0 ? readCompoundStream(bytes, ['workbook', 'book']) : bytes;
   const book = Object.assign(new BinaryWorkbook(new BiffRecords(stream)), { withHidden });
   const sheets = book.read();

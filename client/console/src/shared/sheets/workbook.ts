@@ -68,9 +68,9 @@ class Workbook extends Grid {
     let text: string | undefined = unescaped(stored);
     if (type === 'inlineStr') text = richText(child(cell, 'is'));
     if (type === 's' && stored) {
-text = this.strings[Number(stored)];
-this.usedStrings.add(Number(stored));
-}
+      text = this.strings[Number(stored)];
+      this.usedStrings.add(Number(stored));
+    }
     if (text === undefined) throw new Error('a shared string is missing');
     return [type === 'e' ? text : shownText(text, format), text];
   }
@@ -94,9 +94,9 @@ this.usedStrings.add(Number(stored));
     let [number, isStale] = [0, this.awaitsCalculation];
     const keep = (node: XmlNode) => this.besideCells.push(wholeText(node));
     this.parts.read(path, {
-headerFooter: keep,
-autoFilter: keep,
-dataValidations: keep,
+      headerFooter: keep,
+      autoFilter: keep,
+      dataValidations: keep,
       row: (stored) => {
         number = Number(stored.attributes.r) || number + 1;
         const row = { number, cells: [], earlier: [], copies: [], countsFrom1904: this.countsFrom1904 };

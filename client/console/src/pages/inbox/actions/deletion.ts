@@ -9,5 +9,9 @@ export const confirmDeletion = (of: string) =>
   primary(t('确认已删除', 'Confirm the deletion'), async () => {
     const row = await loadForm(DELETION_FORM);
     const evidence = evidenceField(t('可附上删除记录。', 'You can add a record of the deletion.'));
-    return { ...(await loadQuestions(row, { of })), note: descriptionOf(row.form), fields: [{ ...evidence, optional: true }] };
+    return {
+      ...(await loadQuestions(row, { of })),
+      note: descriptionOf(row.form),
+      fields: [{ ...evidence, optional: true }],
+    };
   });

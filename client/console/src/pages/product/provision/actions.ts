@@ -46,9 +46,9 @@ export function provisionForm({ code, asset, dataset: { dataset } }: api.Asset, 
     ],
     signers: () => asset.owners.map(({ organisation }) => organisation),
     async prepare(answers, onProgress) {
-await inspected.requireExplained(answers);
-await saltContent(asset, answers, inspected.file, onProgress);
-},
+      await inspected.requireExplained(answers);
+      await saltContent(asset, answers, inspected.file, onProgress);
+    },
     operations(answers) {
       const terms = termsIn(answers, answers.file);
       if (terms.way === 'shared') terms.offices?.unshift(...(before?.offices ?? []));

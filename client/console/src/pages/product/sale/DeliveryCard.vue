@@ -13,7 +13,7 @@ import UploadProgress from '../../../shared/selling/UploadProgress.vue';
 
 const RECHECK_MS = 5000;
 
-const { code, content, isProvided } = defineProps<{ code: string; content: string; isProvided?: boolean }>();
+const { code, content, isProvided, isWithdrawn } = defineProps<{ code: string; content: string; isProvided?: boolean; isWithdrawn?: boolean }>();
 const delivery = useLoad(() => loadDelivery(code, content, isProvided));
 const found = computed(() => delivery.data);
 const held = computed(() => found.value?.shelf?.files.find((one) => one.asset === code && one.content === content));
@@ -21,7 +21,7 @@ const begun = computed(() => (held.value?.kind === 'unfinished' ? held.value : u
 const { failure, attempt } = useAttempt();
 
 // A service needs a moment to start, and to notice a new file.
-const mayMend = () => found.value?.keeper && ['down', 'no-file'].includes(found.value.reach.state);
+const mayMend = () => !isWithdrawn && found.value?.keeper && ['down', 'no-file'].includes(found.value.reach.state);
 const timer = setInterval(() => mayMend() && !document.hidden && !delivery.loading && delivery.reload(), RECHECK_MS);
 onUnmounted(() => clearInterval(timer));
 
@@ -46,10 +46,11 @@ function begunText(): string {
     <UploadProgress :asset="code" />
     <LoadState v-if="!isUnderWay(uploads.get(code))" :of="delivery">
       <template v-if="found">
-        <ReachState :reach="found.reach" :is-provided="isProvided" />
+        <p v-if="isWithdrawn">{{ t('该数据已撤回，不再交付。', 'The dataset is withdrawn, so nobody gets the file.') }}</p>
+<ReachState v-else :reach="found.reach" :is-provided="isProvided" />
         <NodeNotice v-if="!canDeliver" />
         <template v-else-if="found.keeper">
-          <template v-if="found.reach.state === 'no-file'">
+          <template v-if="!isWithdrawn && found.reach.state === 'no-file'">
             <p v-if="begun">{{ begunText() }}</p>
             <FileDrop
               :label="t('选择登记的文件', 'Choose the registered file')"
@@ -58,7 +59,7 @@ function begunText(): string {
             <NoticeBar v-if="failure" kind="bad">{{ failure }}</NoticeBar>
           </template>
           <template v-if="found.keeper.host">
-            <p>{{ hostReadsText() }}</p>
+            <p v-if="!isWithdrawn">{{ hostReadsText() }}</p>
             <p>
               {{ found.shelf && quotaText(found.shelf) }}
               <a :href="link('products', 'files')">{{ t('代存文件', 'Hosted files') }}</a>

@@ -74,7 +74,12 @@ const ownListing = computed(() => {
 });
 /** Beside Put it on sale, the long form would look like a second thing to do. */
 const foldsOwnListing = computed(() => moves.value.some(({ primary }) => primary));
-const folded = computed(() => [...(foldsOwnListing.value ? ownListing.value : []), ...cancellingMoves(progress)]);
+/** Whoever has just withdrawn a dataset has no task to sell it. */
+const foldedSteps = computed(() =>
+  state.value.name === 'withdrawn' ? state.value.steps.filter((step) => step.state !== 'blocked') : [],
+);
+const shownSteps = computed(() => state.value.steps.filter((step) => !foldedSteps.value.includes(step)));
+const folded = computed(() => [...foldedSteps.value.flatMap((step) => stepActions(progress, step)), ...(foldsOwnListing.value ? ownListing.value : []), ...cancellingMoves(progress)]);
 
 function sentenceOf(step: Step): string {
   if (step.state === 'blocked') return explain(step.refusal?.code ?? '');
@@ -120,7 +125,7 @@ const beats = computed(() =>
       <a v-if="state.name === 'provided'" :href="link('product', way.code, { tab: 'dataset' })">{{
         t('查看数据页面', 'See the dataset’s page')
       }}</a>
-      <div v-for="(step, index) in state.steps" :key="index">
+      <div v-for="(step, index) in shownSteps" :key="index">
         <p>
           {{ sentenceOf(step) }}
           <q v-if="refusalReason(step)" translate="no">{{ refusalReason(step) }}</q>

@@ -12,6 +12,7 @@ import SaleSteps from './SaleSteps.vue';
 import { hasServices } from '../../../shared/selling/delivery';
 import DeliveryCard from './DeliveryCard.vue';
 import { handOver, takeHandover } from '../../../shared/selling/handover';
+import { saleState } from '../../../shared/selling/way';
 import SampleCard from './SampleCard.vue';
 import { loadProgress } from './steps';
 
@@ -24,6 +25,7 @@ const content = computed(() => {
   return !asset || (asset.source_class === 'PERSONAL_DATA' && !asset.desensitised) ? '' : asset.content;
 });
 const isSeller = computed(() => way.value?.seller === myId());
+const isWithdrawn = computed(() => way.value && saleState(way.value).name === 'withdrawn');
 const handover = takeHandover(code);
 const { failure, attempt } = useAttempt();
 
@@ -53,14 +55,14 @@ watch(
           v-if="isSeller || way.owners.includes(myId())"
           :code="code"
           :asset="way.asset"
-          :is-provided="Boolean(way.provision)"
+          :is-provided="Boolean(way.provision) || isWithdrawn"
         />
       </div>
       <div v-if="hasServices && content" class="stack">
         <NoticeBar v-if="failure" kind="bad">{{ failure }}</NoticeBar>
-        <DeliveryCard v-if="isSeller" :code="code" :content="content" :is-provided="Boolean(way.provision)" />
+        <DeliveryCard v-if="isSeller" :code="code" :content="content" :is-withdrawn="isWithdrawn" :is-provided="Boolean(way.provision)" />
         <SampleCard
-          v-if="!way.provision && mayHaveSample(way.asset) && (isSeller || way.owners.includes(myId()))"
+          v-if="!way.provision && !isWithdrawn && mayHaveSample(way.asset) && (isSeller || way.owners.includes(myId()))"
           :way="way"
           :suggested="handover?.sample"
         />

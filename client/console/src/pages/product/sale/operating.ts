@@ -88,14 +88,15 @@ export function prepare(asset: Asset, grant: Grant): Action[] {
 /** Imported catalogue entries have no fingerprint, and may lack an officer. */
 export const addFile = ({ code, asset }: Asset) =>
   primary(t('补充数据文件', 'Add the data file'), () => {
-let file: File | undefined;
-return {
-note: isRawPersonal(asset) ? saltText() : undefined,
-    fields: [{ name: 'content', kind: 'file', label: t('数据文件', 'Data file'), chosen: (one) => (file = one) }],
-prepare: (answers, onProgress) => saltContent(asset, answers, file, onProgress),
-    signers: () => asset.owners.map((owner) => owner.organisation),
-    operations: ({ content }) => [contentOperation(code, asset, content)],
-  };});
+    let file: File | undefined;
+    return {
+      note: isRawPersonal(asset) ? saltText() : undefined,
+      fields: [{ name: 'content', kind: 'file', label: t('数据文件', 'Data file'), chosen: (one) => (file = one) }],
+      prepare: (answers, onProgress) => saltContent(asset, answers, file, onProgress),
+      signers: () => asset.owners.map((owner) => owner.organisation),
+      operations: ({ content }) => [contentOperation(code, asset, content)],
+    };
+  });
 
 /** Each other owner gets what the grant promises, rounded up, and the operator gets the rest. */
 function suggestedSplit({ asset }: Asset, grant: Grant, leastShare: number): Share[] {
