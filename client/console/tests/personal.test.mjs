@@ -93,7 +93,7 @@ test('the fingerprint is salted, and no request has a name or the plain fingerpr
   assert.deepEqual([salt.length, content], [64, hashed(salt)]);
   assert.doesNotMatch(JSON.stringify([sent, entry, inspections]), new RegExp(`${hashed('')}|${salt}|Wang.Fang|nights`));
   await clinic.sees('Not read in full');
-  await clinic.sees('The names of the columns are private');
+  await clinic.sees('so they are numbered');
   await read(clinic, 'registered');
 });
 

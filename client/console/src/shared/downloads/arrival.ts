@@ -8,7 +8,7 @@ import { openHasher } from '../../frame/fingerprint';
 import { remember } from '../orders/notes';
 import { loadContact, loadOrderView } from '../orders/view';
 import { loadEdition } from '../records/editions';
-import { keepSalt } from '../selling/salt';
+import { keepSalt } from '../forms/salt';
 import { checkDescription } from './description-check';
 import { cleanedContent, ownersSource, sourceOf } from './entitlement';
 import { openSpool } from './spool';

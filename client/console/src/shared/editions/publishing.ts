@@ -7,7 +7,7 @@ import { myId } from '../records/records';
 import { findKeeper, loadArrangement } from '../selling/delivery';
 import { checkRoom, loadShelf, quotaText, type Shelf } from '../selling/host';
 import { hostReadsText } from '../selling/hosting';
-import { isRawPersonal, saltContent, saltText } from '../selling/salt';
+import { isRawPersonal, saltContent, saltText } from '../forms/salt';
 import { storeFile, type Keeper } from '../selling/upload';
 import { loadEditionCheck } from './edition-check';
 import { publicFileName } from '../inspection/hidden-names';

@@ -5,7 +5,7 @@ import { LoadState, may, t, useLoad } from '../../frame';
 import { fileFingerprint } from '../../frame/fingerprint';
 import ActionButtons from '../forms/ActionButtons.vue';
 import { action, type Field, type Form } from '../forms/form';
-import { saltOf } from '../selling/salt';
+import { saltOf } from '../forms/salt';
 import { ChosenFile } from './chosen-file';
 import { needsCommandLine, provenDifferences } from './differences';
 import InspectionCard from './InspectionCard.vue';
@@ -36,6 +36,7 @@ function inspectionForm({ file: registered = '', seller, latest }: api.FileInspe
       ),
     carried: (result) => (isOffice && withNamesOf(result, seller ?? latest)?.explanations) || {},
     published: (seller ?? latest)?.result.columns,
+    isOffice,
     remarks: contradictions,
   });
   const salt: Field = {

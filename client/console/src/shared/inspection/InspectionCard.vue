@@ -40,7 +40,7 @@ const figures = ({ result, made_ms }: api.SignedInspection) => [
       </NoticeBar>
       <ColumnTable :result="counted.result" :explanations="inspections.seller?.explanations" />
       <p v-if="counted.result.layout?.hides_columns" class="muted">
-        {{ t('列名未公开，各列按顺序编号。', 'The names of the columns are private, so they are numbered.') }}
+        {{ t('列名未记入账本，各列按顺序编号。', 'The columns’ names are not on the ledger, so they are numbered.') }}
       </p>
       <p v-if="counted.omitted_columns" class="muted">
         {{

@@ -22,6 +22,8 @@ interface Circumstances {
   carried?(result: Inspection): Explanations;
   /** The columns whose names are on the ledger already. */
   published?: Column[];
+  /** Only the seller may publish further names. */
+  isOffice?: boolean;
   describe?(column: Column): string | undefined;
   remarks?(result: Inspection): string[];
 }
@@ -60,7 +62,7 @@ export class ChosenFile {
           remarks: (this.result && this.circumstances.remarks?.(this.result)) ?? [],
         }),
       followUps: (answers) => [
-        ...(this.#needsConsent(answers) ? [namesField(this.#unpublished())] : []),
+        ...(this.#needsConsent(answers) && !this.circumstances.isOffice ? [namesField(this.#unpublished())] : []),
         ...this.#open(answers).map(explanationField),
       ],
     };

@@ -6,7 +6,7 @@ import { basisPoints, choicesOf, type Answers, type Field, type Share } from '..
 import { levelField } from '../governance/decisions';
 import { ChosenFile } from '../inspection/chosen-file';
 import { loadRecords, myId } from '../records/records';
-import { isRawPersonal, saltContent, saltText } from '../selling/salt';
+import { isRawPersonal, saltContent, saltText } from '../forms/salt';
 import { bilingual } from '../sheets/values';
 import { described, descriptionFields, fieldsIn } from './description';
 import { isSeries, updatesFields, updatesOf } from './updates';

@@ -3,7 +3,7 @@ import { Problem, sizeText, t } from '../../frame';
 import { sellerProblem } from '../downloads/seller';
 import { askSigned } from '../downloads/signed';
 import { myId, RECORDS_MAX } from '../records/records';
-import { saltHeader } from './salt';
+import { saltHeader } from '../forms/salt';
 import { wrongFileText, type Keeper } from './upload';
 
 const PIECE_BYTES_MAX = 4 << 20;

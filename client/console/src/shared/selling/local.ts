@@ -3,7 +3,7 @@ import { keyAlgorithm, type wire } from '@sanquan/client';
 import { explain, Problem, status, t } from '../../frame';
 import { credentials } from '../../frame/session';
 import { myId } from '../records/records';
-import { saltHeader } from './salt';
+import { saltHeader } from '../forms/salt';
 import { wrongFileText, type Keeper } from './upload';
 
 const PIECE_BYTES = 1 << 20;

@@ -6,7 +6,7 @@ import { ChosenFile } from '../../../shared/inspection/chosen-file';
 import { publicFileName } from '../../../shared/inspection/hidden-names';
 import { provisionFields, provisionOperation, termsIn, type ProvisionTerms } from '../../../shared/provision/provision';
 import { contentOperation } from '../../../shared/registration/registration';
-import { isRawPersonal, saltContent, saltText } from '../../../shared/selling/salt';
+import { isRawPersonal, saltContent, saltText } from '../../../shared/forms/salt';
 
 /** An entry from a catalogue gets its file here. */
 export function provisionForm({ code, asset, dataset: { dataset } }: api.Asset, before?: ProvisionTerms): Form {

@@ -25,7 +25,7 @@ import TariffNotice from '../../../shared/listings/TariffNotice.vue';
 import { statedVat, vatFields } from '../../../shared/listings/vat';
 import { myId, type Asset, type Grant } from '../../../shared/records/records';
 import { contentOperation } from '../../../shared/registration/registration';
-import { isRawPersonal, saltContent, saltText } from '../../../shared/selling/salt';
+import { isRawPersonal, saltContent, saltText } from '../../../shared/forms/salt';
 import { loadChoices } from '../../../shared/statements/fields';
 import { audienceField, furtherAudienceField } from '../../../shared/selling/audience';
 import { loadArrangement } from '../../../shared/selling/delivery';

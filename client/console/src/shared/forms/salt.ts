@@ -2,7 +2,7 @@
 import { toHex } from '@sanquan/client';
 import { download, t } from '../../frame';
 import { fileFingerprint } from '../../frame/fingerprint';
-import type { Answers } from '../forms/form';
+import type { Answers } from './form';
 
 const SALT_BYTES = 32;
 const ofThisVisit = new Map<string, string>();
