@@ -12,7 +12,7 @@ add_test(NAME referee_no_breach COMMAND sanquan_referee --seeds 1..80)
 add_test(NAME referee_known_harms COMMAND sanquan_referee --rules 4 --harm all)
 add_test(NAME referee_mended_harms COMMAND sanquan_referee --harm all)
 # These end as soon as they have seen everything.
-add_test(NAME referee_coverage COMMAND sanquan_referee --seeds 1..2000 --coverage)
+add_test(NAME referee_coverage COMMAND sanquan_referee --seeds 1..6000 --coverage)
 add_test(NAME referee_breaches_of_version_4
          COMMAND sanquan_referee --rules 4 --seeds 1..2000 --brief --expect value --expect keys --expect stops --expect departure)
 add_test(NAME referee_breaches_of_version_5

@@ -121,10 +121,11 @@ void enter_holidays(Minutes& minutes, const wire::SetHolidays& year) {
     }
 }
 
-// The players' proposals pass at once.
+// Beside a franchise that is not exclusive, anybody may operate. The players' proposals pass at once.
 void enter_franchises(Minutes& minutes, const Event& event) {
     const wire::Operation& operation = event.act.operation;
-    if (const auto& award = operation.award_tender(); !award.winner().empty()) {
+    if (const auto& award = operation.award_tender();
+        minutes.origin(award.tender()).open_tender().exclusive()) {
         minutes.franchises[award.tender()] = {minutes.origin(award.tender()).open_tender().sector(),
                                               award.winner(),
                                               read_date(fact_in(event.receipt, "until"), 0)};

@@ -14,7 +14,16 @@ void breach_signed(Findings& findings, const char* kind, const Deal& deal,
 
 auto rights_in(const wire::CreateListing& terms) {
     return std::tuple(std::set<int>(terms.actions().begin(), terms.actions().end()),
-                      Names(terms.purposes().begin(), terms.purposes().end()), terms.exclusive());
+                      terms.exclusive());
+}
+
+// A listing that names no purposes has sold them all.
+bool keeps_terms(const Minutes& minutes, const Deal& deal) {
+    const Deal& before = minutes.deals.at(deal.renews);
+    return rights_in(*deal.terms) == rights_in(*before.terms) &&
+           (before.terms->purposes().empty() ||
+            minutes.origin(deal.id).place_order().purpose() ==
+                minutes.origin(before.id).place_order().purpose());
 }
 
 // An asset with a minimum price of which no owner is among the signers, or nothing.
@@ -87,7 +96,7 @@ void ask_signed(const Watch& watch, const Event& event, Findings& findings) {
     for (const auto& [id, deal] : minutes.deals) {
         const bool is_subject = event.receipt.subject == id;
         if (is_subject && operation.has_place_order() && !deal.renews.empty() &&
-            rights_in(*deal.terms) != rights_in(*minutes.deals.at(deal.renews).terms)) {
+            !keeps_terms(minutes, deal)) {
             breach_signed(findings, "renewal-changed", deal, " has other rights or purposes");
         }
         ask_concession(minutes, event, deal, findings);
