@@ -82,7 +82,11 @@ const tab = computed(() => {
   </div>
   <LoadState :of="loaded">
     <template v-if="asset">
-      <NoticeBar v-if="loaded.data?.isWithdrawn && tab !== 'sale'" kind="warn" :title="t('该数据已撤回', 'This dataset was withdrawn')">
+      <NoticeBar
+        v-if="loaded.data?.isWithdrawn && tab !== 'sale'"
+        kind="warn"
+        :title="t('该数据已撤回', 'This dataset was withdrawn')"
+      >
         {{ t('文件已无法下载，登记信息仍可查看。', 'Its file can no longer be downloaded. Its record remains.') }}
       </NoticeBar>
       <PageTabs :label="t('产品栏目', 'Sections of the product')" :current="tab" :tabs="tabs" />

@@ -13,7 +13,12 @@ import UploadProgress from '../../../shared/selling/UploadProgress.vue';
 
 const RECHECK_MS = 5000;
 
-const { code, content, isProvided, isWithdrawn } = defineProps<{ code: string; content: string; isProvided?: boolean; isWithdrawn?: boolean }>();
+const { code, content, isProvided, isWithdrawn } = defineProps<{
+  code: string;
+  content: string;
+  isProvided?: boolean;
+  isWithdrawn?: boolean;
+}>();
 const delivery = useLoad(() => loadDelivery(code, content, isProvided));
 const found = computed(() => delivery.data);
 const held = computed(() => found.value?.shelf?.files.find((one) => one.asset === code && one.content === content));
@@ -46,8 +51,10 @@ function begunText(): string {
     <UploadProgress :asset="code" />
     <LoadState v-if="!isUnderWay(uploads.get(code))" :of="delivery">
       <template v-if="found">
-        <p v-if="isWithdrawn">{{ t('该数据已撤回，不再交付。', 'The dataset is withdrawn, so nobody gets the file.') }}</p>
-<ReachState v-else :reach="found.reach" :is-provided="isProvided" />
+        <p v-if="isWithdrawn">
+          {{ t('该数据已撤回，不再交付。', 'The dataset is withdrawn, so nobody gets the file.') }}
+        </p>
+        <ReachState v-else :reach="found.reach" :is-provided="isProvided" />
         <NodeNotice v-if="!canDeliver" />
         <template v-else-if="found.keeper">
           <template v-if="!isWithdrawn && found.reach.state === 'no-file'">

@@ -79,7 +79,11 @@ const foldedSteps = computed(() =>
   state.value.name === 'withdrawn' ? state.value.steps.filter((step) => step.state !== 'blocked') : [],
 );
 const shownSteps = computed(() => state.value.steps.filter((step) => !foldedSteps.value.includes(step)));
-const folded = computed(() => [...foldedSteps.value.flatMap((step) => stepActions(progress, step)), ...(foldsOwnListing.value ? ownListing.value : []), ...cancellingMoves(progress)]);
+const folded = computed(() => [
+  ...foldedSteps.value.flatMap((step) => stepActions(progress, step)),
+  ...(foldsOwnListing.value ? ownListing.value : []),
+  ...cancellingMoves(progress),
+]);
 
 function sentenceOf(step: Step): string {
   if (step.state === 'blocked') return explain(step.refusal?.code ?? '');

@@ -60,7 +60,13 @@ watch(
       </div>
       <div v-if="hasServices && content" class="stack">
         <NoticeBar v-if="failure" kind="bad">{{ failure }}</NoticeBar>
-        <DeliveryCard v-if="isSeller" :code="code" :content="content" :is-withdrawn="isWithdrawn" :is-provided="Boolean(way.provision)" />
+        <DeliveryCard
+          v-if="isSeller"
+          :code="code"
+          :content="content"
+          :is-withdrawn="isWithdrawn"
+          :is-provided="Boolean(way.provision)"
+        />
         <SampleCard
           v-if="!way.provision && !isWithdrawn && mayHaveSample(way.asset) && (isSeller || way.owners.includes(myId()))"
           :way="way"
