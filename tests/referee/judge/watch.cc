@@ -159,9 +159,12 @@ void Watch::collect_editions(Deal& deal, std::uint32_t first) {
         return;
     }
     for (auto& [number, edition] : minutes.assets.at(deal.asset()).editions) {
-        if (number >= first && !edition.is_waiting && !deal.obtained.contains(number) &&
+        // A processed file appears with its review, whose receipt names no edition.
+        const bool is_held_back = edition.is_waiting && !edition.content.empty();
+        if (number >= first && !is_held_back && !deal.obtained.contains(number) &&
             ask(deal, number).is_open()) {
             deal.obtained[number] = now();
+            edition.is_waiting = false;
             edition.appeared = std::min(edition.appeared, now());
             if (deal.settled == kNever) {
                 deal.inspected.insert(number);
@@ -201,6 +204,9 @@ std::vector<const Deal*> Watch::look(const Event& event) {
         }
         if ((!was_open && published.empty()) || is_official || subject == &deal) {
             collect_editions(deal, 1);
+            if (operation.has_record_review()) {
+                look_at_weeks(deal, /*asks_each=*/false);
+            }
         } else if (!published.empty()) {
             collect_editions(deal, minutes.assets.at(published).editions.rbegin()->first);
         }
