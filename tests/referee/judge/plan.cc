@@ -8,7 +8,7 @@ namespace {
 constexpr Ms kReleaseStep = 30 * kOneDay;
 constexpr Ms kLongestLag = 13 * kOneWeek;
 
-// The part of the owed time that an edition pays for. The delivered one counts even if its date is earlier or a day off.
+// The part of the owed time that an edition pays for. The delivered one, or a later correction, counts even if its date is earlier or a day off.
 Ms weight_of(const Asset& asset, const Deal& deal, const Edition& edition) {
     const Frequency& frequency = deal.frequency;
     const std::int64_t period = frequency.period_at(edition.dated);
@@ -16,7 +16,8 @@ Ms weight_of(const Asset& asset, const Deal& deal, const Edition& edition) {
     const Ms end = frequency.begin_of(period + 1);
     const Ms from = std::max(begin, deal.dates.owed_from);
     const Ms until = std::min(end, deal.dates.owed_from + deal.term());
-    if (edition.original != asset.editions.at(deal.first_edition).original) {
+    const Edition& first = asset.editions.at(deal.first_edition);
+    if (edition.original != first.original || edition.recorded < first.recorded) {
         return frequency.promised_in(from, until);
     }
     return end <= from && !deal.repeats_edition ? end - begin : std::max<Ms>(0, until - from);

@@ -23,7 +23,7 @@ void Watch::note_account(Deal& deal, const Event& event) {
             editions.at(deal.first_edition).appeared <
                 std::max(before->second.dates.from, before->second.placed) +
                     before->second.term() &&
-            (before->second.price == 0 || flow_of(before->second.flows, deal.buyer) != 0);
+            (!before->second.is_undone || flow_of(before->second.flows, deal.buyer) != 0);
     }
     if (deal.is_subscription() && !event.flows.empty()) {
         const Fen paid = -flow_of(deal.flows, deal.buyer) - deal.held();
