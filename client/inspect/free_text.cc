@@ -74,8 +74,8 @@ std::vector<PrivateText> find_private_texts(ByteView body) {
     std::vector<const FieldDescriptor*> fields;
     for (std::size_t next = 0; next < waiting.size(); ++next) {
         const Message& message = *waiting[next];
-        if (const auto* statement = dynamic_cast<const wire::MakeStatement*>(&message)) {
-            search_statement_values(*statement, found);
+        if (message.GetDescriptor() == wire::MakeStatement::descriptor()) {
+            search_statement_values(dynamic_cast<const wire::MakeStatement&>(message), found);
         }
         const auto& reflection = *message.GetReflection();
         reflection.ListFields(message, &fields);

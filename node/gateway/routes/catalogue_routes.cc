@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "contracts/core/records.h"
+#include "ledger/codec/state_party.pb.h"
 #include "ledger/model/asset_code.h"
 #include "ledger/model/state_keys.h"
 #include "node/gateway/catalogue/dcat.h"

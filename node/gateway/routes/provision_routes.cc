@@ -63,8 +63,8 @@ Result<Answer> statement_page(const RouteContext& context, const Call& call, con
                 page.items.emplace_back(*std::move(shown));
             }
         }
-        if (++page.scanned < places.size() &&
-            (page.scanned == most || page.items.size() == limit)) {
+        ++page.scanned;
+        if (page.scanned < places.size() && (page.scanned == most || page.items.size() == limit)) {
             page.next_cursor = std::to_string(time) + '_' + id;
             break;
         }
