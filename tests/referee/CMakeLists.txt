@@ -8,7 +8,7 @@ sanquan_headers(sanquan_referee commands)
 sanquan_hot_first(sanquan_referee)
 sanquan_link_like_node(sanquan_referee)
 
-add_test(NAME referee_no_breach COMMAND sanquan_referee --seeds 1..80)
+add_test(NAME referee_no_breach COMMAND sanquan_referee --seeds 1..200)
 add_test(NAME referee_known_harms COMMAND sanquan_referee --rules 4 --harm all)
 add_test(NAME referee_mended_harms COMMAND sanquan_referee --harm all)
 # These end as soon as they have seen everything.
