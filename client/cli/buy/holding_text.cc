@@ -39,8 +39,9 @@ std::string plan_lines(const Context& context, const std::vector<trade::Offer>& 
 
 std::string overlap_reason(const Context& context, Code renewing) {
     if (renewing == Code::kNotRenewable) {
-        return context.say("it has other rights, or another renewal is under way",
-                           "其权利不同，或已有续订正在办理");
+        return context.say(
+            "it has other rights or another purpose, or another renewal is under way",
+            "其权利或用途不同，或已有续订正在办理");
     }
     return renewing == Code::kUnknownField
                ? context.say("this network's rules do not know renewals yet",
