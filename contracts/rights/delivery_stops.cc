@@ -15,6 +15,8 @@ namespace {
 // BOUND: the corrections of one edition that the clock follows.
 constexpr int kClockedCorrectionsMax = 16;
 
+Bytes withdrawals_subject(std::string_view seller) { return keys::service(seller) + "/withdrawn"; }
+
 }  // namespace
 
 Spans stops_of_edition(const ReadView& view, std::string_view code, ByteView content) {
@@ -92,6 +94,22 @@ void clear_undeliverable(Overlay& overlay, const Context& context, std::string_v
                        {mark->since_ms(), context.time.value});
     }
     overlay.erase(key);
+}
+
+Spans withdrawn_spans(const ReadView& view, std::string_view seller) {
+    return spans_of(view, withdrawals_subject(seller));
+}
+
+void note_service_withdrawn(Overlay& overlay, const Context& context, std::string_view seller) {
+    if (context.has(Change::kDatesAndWeeks)) {
+        note_stop(overlay, withdrawals_subject(seller), context.time, kUntilDecided);
+    }
+}
+
+void note_service_resumed(Overlay& overlay, const Context& context, std::string_view seller) {
+    if (context.has(Change::kDatesAndWeeks)) {
+        note_stop(overlay, withdrawals_subject(seller), context.time, 0);
+    }
 }
 
 }  // namespace sanquan::contracts

@@ -31,4 +31,9 @@ Spans marked_spans(const ReadView& view, std::string_view code, std::string_view
 void clear_undeliverable(Overlay& overlay, const Context& context, std::string_view code,
                          std::string_view seller);
 
+// From each withdrawal of the seller's own service until it published one again, or chose a host.
+Spans withdrawn_spans(const ReadView& view, std::string_view seller);
+void note_service_withdrawn(Overlay& overlay, const Context& context, std::string_view seller);
+void note_service_resumed(Overlay& overlay, const Context& context, std::string_view seller);
+
 }  // namespace sanquan::contracts

@@ -38,6 +38,7 @@ Outcome HostAssetContract::apply(const Checked<Operation>& stage, Overlay& overl
     store(overlay, keys::hosted(operation.host(), operation.asset(), context.sender), hosted);
 
     // The mark was about the server before this one.
+    note_service_resumed(overlay, context, context.sender);
     clear_undeliverable(overlay, context, operation.asset(), context.sender);
     return outcome;
 }

@@ -5,6 +5,7 @@
 #include "contracts/core/records.h"
 #include "contracts/gate/hosting.h"
 #include "contracts/governance/nodes.h"
+#include "contracts/rights/delivery_stops.h"
 #include "ledger/model/delivery_keys.h"
 
 namespace sanquan::contracts {
@@ -29,6 +30,7 @@ Outcome PublishServiceContract::apply(const Checked<Operation>& checked, Overlay
     if (operation.address().empty()) {
         if (exists(overlay, key)) {
             overlay.erase(key);
+            note_service_withdrawn(overlay, context, context.sender);
         }
         return {context.sender, {}};
     }
@@ -37,6 +39,7 @@ Outcome PublishServiceContract::apply(const Checked<Operation>& checked, Overlay
     service.set_tls_key(operation.tls_key());
     service.set_published_ms(context.time.value);
     store(overlay, key, service);
+    note_service_resumed(overlay, context, context.sender);
     return {context.sender,
             {fact("address", operation.address()), hex_fact("tls_key", operation.tls_key())}};
 }

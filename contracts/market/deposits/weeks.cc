@@ -6,10 +6,13 @@
 
 #include "contracts/market/deposits/escrow.h"
 #include "contracts/market/disputes/disputes.h"
+#include "contracts/market/listings/fair_split.h"
 #include "contracts/market/orders/fixed_terms.h"
 #include "contracts/money/deposit_records.h"
 #include "contracts/rights/clock.h"
+#include "contracts/rights/delivery_stops.h"
 #include "contracts/rights/editions.h"
+#include "contracts/rights/succession.h"
 #include "ledger/codec/state_stop.pb.h"
 #include "ledger/model/holding_keys.h"
 #include "ledger/model/state_keys.h"
@@ -25,6 +28,28 @@ bool is_barred_at(const Spans& bars, std::uint64_t moment) {
                                [&](Span bar) { return bar.from <= moment && moment <= bar.until; });
 }
 
+// When the seller had withdrawn the service under which the order was placed, while the series was its own.
+// It is no bar if the order pays another owner, who may be serving in the seller's place.
+Spans unserved_spans(const ReadView& view, const wire::OrderRecord& order) {
+    Spans spans = withdrawn_spans(view, order.seller());
+    std::erase_if(spans, [&](Span span) { return span.from < order.placed_ms(); });
+    const auto is_other_owner = [&](const wire::SplitShare& share) {
+        return share.part() == wire::OWNER && share.organisation() != order.seller();
+    };
+    if (spans.empty() ||
+        std::ranges::any_of(split_of_listing(view, order.listing()).shares(), is_other_owner)) {
+        return {};
+    }
+    Spans serving{{0, kUntilDecided}};
+    for (const Heir& heir : heirs_of(view, order)) {
+        serving.back().until = std::min(serving.back().until, heir.since_ms);
+        if (heir.organisation == order.seller()) {
+            serving.push_back({heir.since_ms, kUntilDecided});
+        }
+    }
+    return common_spans(std::move(spans), std::move(serving));
+}
+
 }  // namespace
 
 Weeks::Weeks(const ReadView& view, const Context& context, const wire::OrderRecord& order)
@@ -33,6 +58,7 @@ Weeks::Weeks(const ReadView& view, const Context& context, const wire::OrderReco
     opened_ms_ = std::max(order.settled_ms(), licence->valid_from_ms());
     bars_ = stopped_spans(view, context, order.usage_grant(), *licence);
     add_spans(undeliverable_spans(view, context, *licence), bars_);
+    add_spans(unserved_spans(view, order), bars_);
     bars_.push_back({licence_lost_at(view, context, order).value, kUntilDecided});
     for (const wire::ComplaintPause& pause : account_->pauses()) {
         complaints_.push_back({pause.from_ms(), pause.until_ms()});

@@ -197,6 +197,8 @@ struct Minutes {
     std::map<std::string, Asset> assets;
     std::map<std::string, Promise> promises;  // by grant
     Names revoked;
+    Names serving;                        // with a service of their own
+    std::map<std::string, Ms> withdrawn;  // when they withdrew it, while no server has followed
     Holidays holidays;
     std::set<Ms> expiries;                        // of stops
     std::map<std::string, Franchise> franchises;  // by tender

@@ -168,6 +168,18 @@ void pass_shares(Asset& asset, const std::string& seller, const std::string& buy
     }
 }
 
+void enter_withdrawals(Minutes& minutes, const Event& event) {
+    const Act& act = event.act;
+    if (act.operation.has_host_asset()) {
+        minutes.withdrawn.erase(act.sender);
+    } else if (!act.operation.publish_service().address().empty()) {
+        minutes.serving.insert(act.sender);
+        minutes.withdrawn.erase(act.sender);
+    } else if (act.operation.has_publish_service() && minutes.serving.erase(act.sender) != 0) {
+        minutes.withdrawn[act.sender] = event.time;
+    }
+}
+
 void enter_servers(Minutes& minutes, const Act& act) {
     const auto& ending = act.operation.end_hosting();
     const std::string& seller = ending.seller().empty() ? act.sender : ending.seller();
@@ -239,6 +251,7 @@ void note_assets(Minutes& minutes, const Event& event) {
     } else if (operation.has_submit_proposal()) {
         enter_holidays(minutes, operation.submit_proposal().set_holidays());
     } else {
+        enter_withdrawals(minutes, event);
         enter_servers(minutes, event.act);
     }
 }

@@ -6,6 +6,19 @@
 #include "tests/referee/judge/watch.h"
 
 namespace sanquan::referee {
+namespace {
+
+// The seller has withdrawn its service since the order, and the terms name no other owner that could serve.
+bool is_left_without_service(const Minutes& minutes, const Deal& deal) {
+    const auto since = minutes.withdrawn.find(deal.seller);
+    return since != minutes.withdrawn.end() && since->second >= deal.placed &&
+           deal.server == deal.seller &&
+           std::ranges::none_of(deal.terms->split(), [&](const wire::SplitShare& share) {
+               return share.part() == wire::OWNER && share.organisation() != deal.seller;
+           });
+}
+
+}  // namespace
 
 void Watch::note_account(Deal& deal, const Event& event) {
     for (auto& [id, other] : minutes.deals) {
@@ -45,7 +58,8 @@ void Watch::look_at_weeks(Deal& deal, bool asks_each) {
     if (!has_weeks(deal)) {
         return;
     }
-    if (minutes.assets.at(deal.asset()).undeliverable.contains(deal.server)) {
+    if (minutes.assets.at(deal.asset()).undeliverable.contains(deal.server) ||
+        is_left_without_service(minutes, deal)) {
         weeks.was_barred = true;
         return;
     }
