@@ -10,6 +10,8 @@
 #include "contracts/core/operations.h"
 #include "contracts/market/market_rules.h"
 #include "contracts/policy/provision.h"
+#include "contracts/policy/statement_index.h"
+#include "contracts/policy/statements.h"
 #include "contracts/rights/asset_records.h"
 #include "contracts/rights/asset_rules.h"
 #include "ledger/codec/state_market.pb.h"
@@ -60,6 +62,10 @@ Verdict require_owners_agree(const wire::SetChannel& operation, const Context& c
 void record_provision(const wire::SetChannel& operation, const Context& context, Overlay& overlay) {
     const std::string& code = operation.asset();
     const auto provision = provision_behind(operation, context, overlay);
+    // SECURITY: otherwise the authority alone could return to a channel that the owners have left.
+    if (const auto stated = find_provision(overlay, context, code); stated && !provision) {
+        end_statement(overlay, context, *find_statement(overlay, stated->statement), "set_channel");
+    }
     note_channel_basis(overlay, code, provision ? std::optional(provision->way) : std::nullopt);
     if (provision && peek_asset(overlay, code)->stage() >= wire::PROCESSED) {
         reach_stage(overlay, code, wire::TRADED);
