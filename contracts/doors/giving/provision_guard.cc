@@ -40,8 +40,13 @@ Verdict speak_for_owners(Passage& passage, const wire::StatementRecord& statemen
 }
 
 void end_dropped_consents(Passage& passage, const std::string& code, const Provision& provision) {
-    const Provision earlier =
-        find_provision(passage.before(), passage.context, code).value_or(Provision());
+    const ReadView& before = passage.before();
+    Provision earlier = find_provision(before, passage.context, code).value_or(Provision());
+    // After a withdrawal, only the channel still says which offices were named.
+    if (const auto channel = peek<tables::Channel>(before, code);
+        channel && earlier.statement.empty() && approved_way(before, code)) {
+        earlier.offices.assign(channel->bodies().begin(), channel->bodies().end());
+    }
     for (const std::string& office : earlier.offices) {
         auto consent =
             find_consent(passage.overlay, passage.context, kDeliveryConsentForm, code, office);
