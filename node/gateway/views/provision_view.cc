@@ -139,6 +139,11 @@ bool ProvisionView::reads(const contracts::Provision& provision) const {
 
 std::optional<contracts::Provision> ProvisionView::find(const std::string& code) const {
     auto provision = reports::provision_of(view(), now_, code);
+    // SECURITY: a revision may have narrowed the access level, while the statement still stands.
+    if (!viewer_ && provision && provision->way == ProvisionWay::kOpen &&
+        !contracts::is_open_data(view(), now_, code)) {
+        return std::nullopt;
+    }
     // Members see every channel, and another office must find shared data to apply for it.
     if (provision && !reports::is_in_shop(*provision) && !(viewer_ && provision->in_force) &&
         !reads(*provision)) {
