@@ -46,13 +46,20 @@ Verdict require_host_standing(const ReadView& view, const Context& context,
 bool has_provision_ended(const ReadView& view, const Context& context, const Hosting& hosting,
                          bool has_consent) {
     const std::string& code = hosting.asset;
-    const bool is_stated = find_provision(view, context, code).has_value();
+    const auto stated = find_provision(view, context, code);
     if (has_consent) {
-        return !is_stated && approved_way(view, code);
+        return !stated && approved_way(view, code);
     }
-    return is_agreed(view, hosting) &&
-           (or_blank(peek<tables::Channel>(view, code))->channel() == wire::CHANNEL_OPEN ||
-            (!is_stated && exists<tables::ChannelBasis>(view, code)));
+    if (!is_agreed(view, hosting)) {
+        return false;
+    }
+    // The host took the file under an earlier provision, such as an opening, which needed no consent.
+    const bool is_over =
+        !stated ||
+        peek_existing<tables::Hosted>(view, hosting.host, code, hosting.seller)->since_ms() <
+            peek_existing<tables::Statement>(view, stated->statement)->made_ms();
+    return or_blank(peek<tables::Channel>(view, code))->channel() == wire::CHANNEL_OPEN ||
+           (is_over && exists<tables::ChannelBasis>(view, code));
 }
 
 Verdict require_hostable_data(const ReadView& view, const Context& context,

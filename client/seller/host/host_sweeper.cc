@@ -33,8 +33,10 @@ bool must_erase(const api::HostedAsset& row, const HostedFile& file) {
         return std::ranges::count(erased, file.content) > 0;
     }
     // A sample has rows of its file. That of the cleaned data may arrive before the owners' consent to it.
+    // Only the row of an asset that may be hosted names its sample.
     return std::ranges::count(erased, row.content()) > 0 ||
-           (file.content != row.sample() && is_older_than(file.path, kSweepPause));
+           (row.code() == api::HostedAssetCode::kOk && file.content != row.sample() &&
+            is_older_than(file.path, kSweepPause));
 }
 
 }  // namespace
