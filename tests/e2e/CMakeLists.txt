@@ -121,3 +121,6 @@ target_compile_options(slow_disk PRIVATE ${SANQUAN_WARNINGS})
 set_target_properties(slow_disk PROPERTIES LIBRARY_OUTPUT_DIRECTORY ${CMAKE_RUNTIME_OUTPUT_DIRECTORY})
 
 sanquan_allow_for_sanitizers()
+
+# Prometheus reads the true clock even under scripts/on_date.sh, and would refuse certificates from the future.
+set_property(TEST e2e_monitoring APPEND PROPERTY ENVIRONMENT_MODIFICATION SKEW_ALL_SECONDS=set:0)

@@ -74,7 +74,8 @@ class Folders:
 @contextlib.contextmanager
 def own_clock_skewed() -> Iterator[None]:
     """Gives this script the time of the programs that it starts, because the requests that it signs are dated."""
-    real, skew = time.time, int(os.environ["SKEW_SECONDS"])
+    # Under scripts/on_date.sh this script has the library too, which adds the skew itself.
+    real, skew = time.time, 0 if "SKEW_ALL_SECONDS" in os.environ else int(os.environ["SKEW_SECONDS"])
     with mock.patch("time.time", lambda: real() + skew):
         yield
 
