@@ -13,6 +13,7 @@
 #include "contracts/market/market_rules.h"
 #include "contracts/market/meters/meter_split.h"
 #include "contracts/market/meters/meters.h"
+#include "contracts/market/orders/fixed_terms.h"
 #include "contracts/market/orders/price_hold.h"
 #include "contracts/market/orders/stranded_orders.h"
 #include "contracts/market/ownership/ownership_orders.h"
@@ -179,13 +180,18 @@ void add_deposit(Agenda& agenda, const std::string& id, const wire::DepositRecor
         contracts::make_money(deposit.price().currency(), contracts::rest_of_deposit(deposit));
     const contracts::DepositFate fate = deposit_fate(agenda.state, now, order);
     if (now.time > fate.after) {
+        // After the term, the rest can be due as soon as the complaint ends. That is a second task.
+        const bool has_second_step = deposit.status() == wire::DEPOSIT_DISPUTED &&
+                                     contracts::follows_dates(agenda.state, id) &&
+                                     now.time >= deposit_term_end(agenda.state, now, order);
+        const Duty duty = has_second_step ? Duty::kEndComplaint : Duty::kSettleDeposit;
         // The end of a complaint also lets the buyer's calls go on.
         if (fate.refund_basis_points > 0 || deposit.status() == wire::DEPOSIT_DISPUTED ||
             !missed_price(agenda.state, now, order).is_zero()) {
-            agenda.add(Duty::kSettleDeposit, order.buyer(), item);
+            agenda.add(duty, order.buyer(), item);
         }
         if (fate.refund_basis_points < kBasisPointsWhole) {
-            agenda.add(Duty::kSettleDeposit, contracts::server_of(agenda.state, order), item);
+            agenda.add(duty, contracts::server_of(agenda.state, order), item);
         }
     } else if (deposit.status() == wire::DEPOSIT_DISPUTED) {
         add_complaint_duties(agenda, order);

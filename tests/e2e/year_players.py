@@ -19,7 +19,7 @@ PLACEHOLDERS = {"REASON": "as the list advises", "DIGEST": "ab" * 32, "TIME": "+
 NEWS = {"listing-replaced", "listing-gone", "holding-lapses", "edition-stopped", "complained", "deposit-ends", "grant-ends",
         "listing-ends", "review-ends", "certificate-ends", "step", "corrected", "payout-failed"}
 # A running `serve` does these too, and may be the quicker.
-RACED = {"months-due", "settle-deposit", "settle"}
+RACED = {"months-due", "end-complaint", "settle-deposit", "settle"}
 # Nobody has to appeal or refer.
 OPTIONAL = {"ruling", "refer", "credit-corrected", "periods-missed", "periods-refilled", "fill-periods", "filled-late"}
 PURCHASES = {"holding-ends", "trial-ends", "private-offer"}

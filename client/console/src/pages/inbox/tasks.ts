@@ -84,7 +84,8 @@ export async function loadBackground({ kind, subject, title, asset }: Task): Pro
   if (isAboutProvision(kind)) return loadProvisionCase(kind, subject, asset);
   if (kind === 'negotiate')
     return { isBuyer: (await loadRecord<Negotiation>(`negotiation/${subject}`)).consumer === myId() };
-  if (kind === 'settle-deposit') return { isBuyer: (await loadRecord<Order>(`order/${subject}`)).buyer === myId() };
+  if (kind === 'settle-deposit' || kind === 'end-complaint')
+    return { isBuyer: (await loadRecord<Order>(`order/${subject}`)).buyer === myId() };
   if (kind === 'step' && title === OFFER_TITLE) return { endedListing: (await loadWay(subject)).last_listing?.id };
   if (kind !== 'refund' && kind !== 'settle') return {};
   const found = await loadCase(subject);
@@ -125,6 +126,7 @@ export function taskActions(task: Task, { isBuyer, ruled, way, application }: Ba
     complaint: () => decideComplaint(subject),
     complained: () => (task.mayRefer ? [refer(subject)] : []),
     refer: () => [refer(subject)],
+    'end-complaint': () => [settleDeposit(subject, isBuyer)],
     'settle-deposit': () => [settleDeposit(subject, isBuyer)],
     'deposit-ends': () => [complain(subject)],
     revoked: () => [appealStop(subject)],
@@ -184,7 +186,7 @@ export function taskLink(task: Task, { isBuyer }: Background = {}): string | und
   if (isAboutProvision(kind)) return link('product', task.asset ?? subject);
   const special = customerLink(task) ?? keyLink(kind, subject) ?? custodyLink(kind, subject);
   if (special) return special;
-  if (['confirm-copy', 'release-key', 'check-copy', 'settle-deposit', 'deposit-ends'].includes(kind))
+  if (['confirm-copy', 'release-key', 'check-copy', 'settle-deposit', 'end-complaint', 'deposit-ends'].includes(kind))
     return link('order', subject);
   if (kind === 'claim-meter' || kind === 'close-meter') return link('finance', 'statement');
   if (['copied', 'given-away', 'deletions-awaited'].includes(kind)) return link('trace', command.split(' ')[2]);
