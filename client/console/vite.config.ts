@@ -20,7 +20,10 @@ export default defineConfig(({ mode }) => {
       modulePreload: { polyfill: false },
       reportCompressedSize: false,
       chunkSizeWarningLimit: 800,
-      rollupOptions: offline ? { input: 'verify.html', output: { inlineDynamicImports: true } } : {},
+      // Many small files compress badly, and each of them repeats the names of those that it imports.
+      rollupOptions: offline
+        ? { input: 'verify.html', output: { inlineDynamicImports: true } }
+        : { output: { experimentalMinChunkSize: 20_000, hoistTransitiveImports: false } },
     },
   };
 });
