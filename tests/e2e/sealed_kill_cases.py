@@ -67,6 +67,8 @@ def changed_under_its_key(trade: Trade, listing: str) -> None:
         trade.refused("FILE_CHANGED", BUYER, *buying(listing, "changed"))
         expect("nothing was confirmed", order_of(trade, "changed")["sealed"]["step"] == "ORDERED")
         mapped[-1] ^= 1
+    # If the kernel wrote the page back meanwhile, only the first change has moved the times, and the service remembers it.
+    (trade.home(SELLER) / "small").touch()
     trade.run(BUYER, *buying(listing, "changed"))
     expect_file(trade, "changed", SMALL)
 
