@@ -418,7 +418,8 @@ def printed_examples(bin_dir):
             listed = page[page.index("Subcommands:"):page.index("Example:")].splitlines()
             commands |= {(group, line.split()[0]) for line in listed if line.startswith("  ") and line[2] != " "}
         reading(cli, {(group, name) for group, name in commands if name in ("show", "list", "balance", "history",
-                                                                            "provenance", "revisions", "sale", "search", "deposits")}, settlement)
+                                                                            "provenance", "revisions", "sale", "search", "deposits",
+                                                                            "holders", "applications")}, settlement)
         # A deposit is settled when its term has passed; parts_cases.py brings a node; upgrade_cases.py upgrades;
         # key_cases.py recovers a node; first_week_cases.py renews a certificate; history_cases.py records a loss;
         # office_inspection_cases.py has a provider desensitise a file.

@@ -305,6 +305,7 @@ const std::map<std::string, std::size_t> kCounts = {
     {"ContentVerdictsRecord.assets", 16},  // record_verdicts.cc
     {"CollectionRecord.contents", 32},
     {"BatchesRecord.days", 32},
+    {"OrderAccountRecord.pauses", 16},
     {"EditionRecord.awaits", 4},
     {"SeriesRecord.reviewers", 4},
     {"SeriesRecord.waiting", 64 + 1},  // and the output of a processing

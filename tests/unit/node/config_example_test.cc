@@ -91,5 +91,5 @@ TEST_CASE("the example of a node's settings has every key", "[node][config]") {
         }
         begin = next == std::string::npos ? next : text.find('\n', next + 1) + 1;
     }
-    CHECK(tables == 13);
+    CHECK(tables == 14);
 }
