@@ -387,6 +387,8 @@ def reading(cli, commands, settlement):
     for what in ("receipt", "state", "rights", "trust"):
         cli.shown("prove", what, **known)
     cli.shown("explain", **known)
+    for what in ("applications", "holders"):
+        expect(f"nothing is provided here, so there are no {what}", not cli.shown("asset", what, **known))
 
 
 def printed_examples(bin_dir):
@@ -418,8 +420,7 @@ def printed_examples(bin_dir):
             listed = page[page.index("Subcommands:"):page.index("Example:")].splitlines()
             commands |= {(group, line.split()[0]) for line in listed if line.startswith("  ") and line[2] != " "}
         reading(cli, {(group, name) for group, name in commands if name in ("show", "list", "balance", "history",
-                                                                            "provenance", "revisions", "sale", "search", "deposits",
-                                                                            "holders", "applications")}, settlement)
+                                                                            "provenance", "revisions", "sale", "search", "deposits")}, settlement)
         # A deposit is settled when its term has passed; parts_cases.py brings a node; upgrade_cases.py upgrades;
         # key_cases.py recovers a node; first_week_cases.py renews a certificate; history_cases.py records a loss;
         # office_inspection_cases.py has a provider desensitise a file.
