@@ -95,7 +95,8 @@ def names_stay_private(bin_dir: str) -> None:
                (later["code"], later["edition"]["name"], later["warnings"]) == ("SERIES_NOT_APPROVED", "data.csv", []))
         node = trade.network.validators[0]
         node.stop()
-        expect("the node's disk names nobody", not any("张测一".encode() in one.read_bytes() for one in node.data.rglob("*") if one.is_file()))
+        expect("the node's disk names nobody",
+               not any("张测一".encode() in one.read_bytes() for one in node.data.rglob("*") if one.is_file()))
 
 
 CASES = [sell_looks_inside, names_stay_private]
