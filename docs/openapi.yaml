@@ -2060,7 +2060,7 @@ paths:
         - {name: asset, in: query, description: "Alone, it asks about the open channel. With `key`, it also asks whether the buyer of the asset, or an office that reviews it, may download it", schema: {type: string}}
         - {name: order, in: query, schema: {type: string}}
         - {name: grant, in: query, schema: {type: string}}
-        - {name: edition, in: query, description: "Asks about this edition instead of what was delivered; not with `sample`, `calls` or `meter`", schema: {oneOf: [{type: integer, minimum: 1}, {type: string, enum: [newest]}]}}
+        - {name: edition, in: query, description: "Asks about this edition instead of what was delivered; not with `sample`, `calls` or `meter`. The word `newest` is accepted too", schema: {type: integer, minimum: 1}}
         - {name: use, in: query, description: "The reference of the record_use that pays for this download", schema: {type: string}}
         - {name: key, in: query, description: "The id of the key that signed the download request", schema: {type: string}}
         - {name: meter, in: query, description: "Asks whether a call on this meter may be answered", schema: {type: string}}
