@@ -417,9 +417,15 @@ TimeMs deposit_complaints_end(const ReadView& view, const Context& context,
     return reach_working_day(view, context, TimeMs{ends.value + look});
 }
 
+bool is_earned_in_full(const ReadView& view, const std::string& id) {
+    const auto deposit = find_deposit(view, id);
+    return deposit && amount_of(find_account(view, id)->released()) == amount_of(deposit->price());
+}
+
 std::uint64_t late_downloads_end(const ReadView& view, const Context& context,
                                  const std::string& id) {
-    if (!follows_dates(view, id) || !is_running(deposit_status(view, id))) {
+    if (!follows_dates(view, id) ||
+        (!is_running(deposit_status(view, id)) && !is_earned_in_full(view, id))) {
         return 0;
     }
     const auto order = peek_order(view, id).record;

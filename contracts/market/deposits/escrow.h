@@ -61,6 +61,10 @@ TimeMs deposit_term_end(const ReadView& view, const Context& context,
 TimeMs deposit_complaints_end(const ReadView& view, const Context& context,
                               const wire::OrderRecord& order);
 
+// An old delivered edition counts as a period, so the whole price can be released while an owed edition is still to come.
+// That edition keeps its week of downloads. The order follows_dates.
+bool is_earned_in_full(const ReadView& view, const std::string& id);
+
 // A subscriber can download for as long as it can complain. 0 unless the licence of the order `id` has expired, and that time runs.
 std::uint64_t late_downloads_end(const ReadView& view, const Context& context,
                                  const std::string& id);

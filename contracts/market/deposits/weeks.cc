@@ -67,7 +67,7 @@ Weeks::Weeks(const ReadView& view, const Context& context, const wire::OrderReco
     if (deposit->status() == wire::DEPOSIT_DISPUTED) {
         complaints_.push_back({complained_at(view, order).value, now_ms_});
     }
-    if (deposit->closed_ms() != 0) {
+    if (deposit->closed_ms() != 0 && !is_earned_in_full(view, order.id())) {
         closed_ms_ = deposit->closed_ms();
     }
 }
