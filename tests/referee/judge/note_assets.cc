@@ -56,6 +56,18 @@ void enter_edition(Asset& asset, const Event& event, const wire::EditionNote& no
     }
 }
 
+void enter_processing(Asset& asset, const Event& event) {
+    const auto& work = event.act.operation.process_asset();
+    asset.content = work.steps().rbegin()->output();
+    enter_edition(asset, event, work.edition());
+    asset.processed = event.time;
+    // Until an act names an edition, the first one is the present content, and is as old as that.
+    if (Edition& first = asset.editions.at(1);
+        asset.editions.size() == 1 && first.content.empty() && !first.is_recalled) {
+        first.dated = first.recorded = event.time;
+    }
+}
+
 void enter_edition_change(Minutes& minutes, const Event& event) {
     const auto& change = event.act.operation.change_edition();
     Edition& edition = minutes.assets[change.asset()].editions[change.edition()];
@@ -227,9 +239,7 @@ void note_assets(Minutes& minutes, const Event& event) {
     } else if (const auto& batch = operation.record_collection(); !batch.asset().empty()) {
         enter_edition(assets[batch.asset()], event, batch.edition());
     } else if (const auto& work = operation.process_asset(); !work.steps().empty()) {
-        assets[work.asset()].content = work.steps().rbegin()->output();
-        enter_edition(assets[work.asset()], event, work.edition());
-        assets[work.asset()].processed = event.time;
+        enter_processing(assets[work.asset()], event);
     } else if (operation.has_change_edition()) {
         enter_edition_change(minutes, event);
     } else if (operation.has_grant_right()) {

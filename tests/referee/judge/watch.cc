@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <ranges>
 
+#include "tests/referee/judge/plan.h"
+
 namespace sanquan::referee {
 namespace {
 
@@ -42,6 +44,23 @@ Ms time_in_span(const Deal& deal, Ms from, Ms time) {
     }
     const Ms until = std::min(from + time, deal.span_from + deal.term());
     return std::max<Ms>(0, until - std::max(from, deal.span_from));
+}
+
+// The latest correction of the file that a settled deal has paid for at once, or 0.
+std::uint32_t correction_of(const Asset& asset, const Deal& deal) {
+    if (!deal.is_paid_at_once() || deal.settled == kNever || deal.inspected.empty()) {
+        return 0;
+    }
+    const std::uint32_t delivered =
+        deal.terms->has_plan() ? deal.first_edition : *deal.inspected.begin();
+    std::uint32_t latest = 0;
+    for (const auto& [number, edition] : asset.editions) {
+        if (number > delivered && edition.appeared != kNever &&
+            edition.original == asset.editions.at(delivered).original) {
+            latest = number;
+        }
+    }
+    return latest;
 }
 
 }  // namespace
@@ -131,6 +150,12 @@ Sight Watch::sight_of(const Deal& deal) const {
     if (sight.is_open() && deal.settled != kNever && sight.until <= now()) {
         sight.code = Code::kGrantExpired;
     }
+    // The file that a correction has replaced is no substitute for it.
+    if (const std::uint32_t correction = correction_of(minutes.assets.at(deal.asset()), deal);
+        minutes.is_exact && correction != 0 && sight.until > now() &&
+        ask(deal, correction).code == Code::kEditionStopped) {
+        return {Code::kEditionStopped, sight.until};
+    }
     if (sight.is_open() || sight.until <= now() || deal.terms->has_calls()) {
         return sight;
     }
@@ -155,14 +180,17 @@ Sight Watch::sight_of(const Deal& deal) const {
 }
 
 void Watch::collect_editions(Deal& deal, std::uint32_t first) {
-    if ((!deal.sight.is_open() && deal.weeks.running.empty()) || deal.terms->has_calls()) {
+    const bool is_closed = !deal.sight.is_open() && deal.weeks.running.empty();
+    // An owed edition may still appear when the whole price has been paid out.
+    const bool is_paid_out = minutes.is_exact && deal.is_periodic() && deal.held() == 0;
+    if ((is_closed && !is_paid_out) || deal.terms->has_calls()) {
         return;
     }
     for (auto& [number, edition] : minutes.assets.at(deal.asset()).editions) {
         // A processed file appears with its review, whose receipt names no edition.
         const bool is_held_back = edition.is_waiting && !edition.content.empty();
         if (number >= first && !is_held_back && !deal.obtained.contains(number) &&
-            ask(deal, number).is_open()) {
+            (!is_closed || can_earn(minutes, deal, number)) && ask(deal, number).is_open()) {
             deal.obtained[number] = now();
             edition.is_waiting = false;
             edition.appeared = std::min(edition.appeared, now());
