@@ -84,6 +84,20 @@ void enter_edition_change(Minutes& minutes, const Event& event) {
     }
 }
 
+// An edition that an office stopped while it waited appears when that stop is overturned.
+void enter_overturned_stop(Minutes& minutes, const std::string& subject, Ms time) {
+    std::erase_if(minutes.revoked, [&](const std::string& grant) {
+        return subject.starts_with("revocation/grant/" + grant);
+    });
+    for (auto& [code, asset] : minutes.assets) {
+        for (auto& [number, edition] : asset.editions) {
+            if (subject == "edition/" + code + "/" + std::to_string(number)) {
+                edition.appeared = std::min(edition.appeared, time);
+            }
+        }
+    }
+}
+
 // Owners keep what a running grant to the same holder promises, unless they sign for less.
 void enter_promise(Minutes& minutes, const Event& event) {
     const auto& grant = event.act.operation.grant_right();
@@ -248,9 +262,7 @@ void note_assets(Minutes& minutes, const Event& event) {
         minutes.revoked.insert(operation.revoke_right().grant());
     } else if (const auto& decision = operation.decide_stop();
                operation.has_decide_stop() && !decision.uphold()) {
-        std::erase_if(minutes.revoked, [&](const std::string& grant) {
-            return decision.subject().starts_with("revocation/grant/" + grant);
-        });
+        enter_overturned_stop(minutes, decision.subject(), event.time);
     } else if (const auto& sale = operation.trade_ownership(); !sale.asset().empty()) {
         pass_title(assets[sale.asset()], sale.buyer());
     } else if (const auto& moved = operation.separate_asset(); !moved.asset().empty()) {

@@ -166,7 +166,13 @@ void Watch::count_standing(Deal& deal, Ms time) {
     if (deal.settled == kNever) {
         deal.weeks.stood.push_back(
             {newest, from, until, deal.sight.is_open() && !editions.at(newest).is_recalled});
-    } else if (deal.weeks.is_barred_by_buyer || ask(deal, newest).is_open()) {
+        return;
+    }
+    // The buyer's own complaint only postpones an edition's week. The ruling says what is refunded for that time.
+    const Code code = ask(deal, newest).code;
+    const bool is_postponed = code == Code::kSubscriptionDisputed &&
+                              (deal.sight.is_open() || deal.sight.code == Code::kEditionStopped);
+    if (code == Code::kOk || is_postponed || deal.weeks.is_barred_by_buyer) {
         deal.weeks.stood.push_back({newest, from, until});
     }
 }
