@@ -197,7 +197,7 @@ void reverse_revocation(Overlay& overlay, const Context& context, const Stop& st
     }
     for (const std::string& id : revocation.grants()) {
         restore_grant(id, context, overlay);
-        note_stop(overlay, keys::grant(id), context.time, context.time.value);
+        note_revocation_stop(overlay, context, id, context.time.value);
         note_settlement(overlay, context, id);
     }
     overlay.erase(keys::revocation(stop.target));

@@ -28,6 +28,9 @@ namespace {
 // BOUND: the sellers and listings that an asset's clock remembers. The oldest makes room.
 constexpr int kClockSubjectsMax = 32;
 
+// Among a grant's own stops, a revocation merges with an upheld complaint that it overlaps.
+Bytes revocations_subject(std::string_view id) { return keys::grant(id) + "/revoked"; }
+
 // What the clock needs to know of a paid licence.
 struct Purchase {
     std::uint64_t ordered_ms = 0;
@@ -227,6 +230,22 @@ std::uint64_t paid_until(const ReadView& view, const Context& context, std::stri
 Spans stopped_spans(const ReadView& view, const Context& context, std::string_view id,
                     const wire::GrantRecord& licence) {
     return merged_spans(stops_of_licence(view, context, id, licence, purchase_of(view, licence)));
+}
+
+Spans barred_spans(const ReadView& view, const Context& context, std::string_view id,
+                   const wire::GrantRecord& licence) {
+    // Without the licence's id, these are the stops of its data and its parties.
+    Spans spans = stops_of_licence(view, context, /*id=*/"", licence, purchase_of(view, licence));
+    add_stops(view, revocations_subject(id), spans);
+    return merged_spans(std::move(spans));
+}
+
+void note_revocation_stop(Overlay& overlay, const Context& context, std::string_view id,
+                          std::uint64_t until) {
+    note_stop(overlay, keys::grant(id), context.time, until);
+    if (context.has(Change::kDatesAndWeeks)) {
+        note_stop(overlay, revocations_subject(id), context.time, until);
+    }
 }
 
 Spans undeliverable_spans(const ReadView& view, const Context& context,

@@ -33,6 +33,15 @@ std::uint64_t paid_until(const ReadView& view, const Context& context, std::stri
 Spans stopped_spans(const ReadView& view, const Context& context, std::string_view id,
                     const wire::GrantRecord& licence);
 
+// The same without upheld complaints. The licence regains their time, but its holder could download meanwhile, and the ruling
+// alone says what is refunded. The licence was ordered under rules version 6 or later.
+Spans barred_spans(const ReadView& view, const Context& context, std::string_view id,
+                   const wire::GrantRecord& licence);
+
+// From now on an office's revocation stops the grant until `until`, which may have passed.
+void note_revocation_stop(Overlay& overlay, const Context& context, std::string_view id,
+                          std::uint64_t until);
+
 // When its server had the mark "undeliverable". The clock runs meanwhile, but the weeks of a subscription's editions do not.
 Spans undeliverable_spans(const ReadView& view, const Context& context,
                           const wire::GrantRecord& licence);

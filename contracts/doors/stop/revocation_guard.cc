@@ -23,6 +23,7 @@
 #include "ledger/model/bank_keys.h"
 #include "ledger/model/ownership_keys.h"
 #include "ledger/model/stop_keys.h"
+#include "contracts/rights/clock.h"
 
 namespace sanquan::contracts::stop_door {
 namespace {
@@ -40,7 +41,7 @@ Verdict record_revocation(Passage& passage, ByteView subject, wire::RevocationRe
     revocation.set_final_ms(appeal_ends.value);
     store(overlay, keys::revocation(subject), revocation);
     for (const std::string& id : revocation.grants()) {
-        note_stop(overlay, keys::grant(id), context.time, kUntilDecided);
+        note_revocation_stop(overlay, context, id, kUntilDecided);
     }
     auto& facts = passage.outcome.facts;
     facts.push_back(fact("stop", keys::revocation(subject)));

@@ -219,29 +219,15 @@ void add_stops_of_newest(const ReadView& view, const std::string& code, std::uin
     }
 }
 
-// A licence regains the time of an upheld complaint, but the ruling alone says what is refunded for it.
-// Only accounts that follow dates remember their complaints.
-Spans stops_besides_complaints(const ReadView& view, const Context& context,
-                               const wire::OrderRecord& order) {
-    const auto account = find_account(view, order.id());
-    Spans stops = spans_of(view, keys::grant(order.usage_grant()));
-    std::erase_if(stops, [&](Span stop) {
-        const auto& pauses = account->pauses();
-        return std::ranges::count(pauses, stop.from, &wire::ComplaintPause::from_ms) != 0 &&
-               std::ranges::count(pauses, stop.until, &wire::ComplaintPause::until_ms) != 0;
-    });
-    // Without the licence's id, these are the stops of its data and its parties.
-    const auto licence = peek_existing<tables::Grant>(view, order.usage_grant());
-    add_spans(stopped_spans(view, context, /*id=*/"", *licence), stops);
-    return stops;
-}
-
 std::uint64_t stopped_within(const ReadView& view, const Context& context,
                              const wire::OrderRecord& order, Span run, TimeMs seen_by) {
-    Spans stops = stops_besides_complaints(view, context, order);
+    const auto licence = peek_existing<tables::Grant>(view, order.usage_grant());
+    Spans stops;
     if (follows_dates(view, order.id())) {
+        stops = barred_spans(view, context, order.usage_grant(), *licence);
         add_spans(owed_time(view, context, order, seen_by).unearned, stops);
     } else {
+        stops = stopped_spans(view, context, order.usage_grant(), *licence);
         add_stops_of_newest(view, order.asset(), run.from, stops);
     }
     std::erase_if(stops, [](const Span& stop) { return stop.from >= stop.until; });

@@ -56,7 +56,7 @@ Weeks::Weeks(const ReadView& view, const Context& context, const wire::OrderReco
     : account_(find_account(view, order.id())), now_ms_(context.time.value) {
     const auto licence = peek_existing<tables::Grant>(view, order.usage_grant());
     opened_ms_ = std::max(order.settled_ms(), licence->valid_from_ms());
-    bars_ = stopped_spans(view, context, order.usage_grant(), *licence);
+    bars_ = barred_spans(view, context, order.usage_grant(), *licence);
     add_spans(undeliverable_spans(view, context, *licence), bars_);
     add_spans(unserved_spans(view, order), bars_);
     bars_.push_back({licence_lost_at(view, context, order).value, kUntilDecided});
