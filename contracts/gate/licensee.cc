@@ -50,6 +50,19 @@ bool was_corrected(const ReadView& view, const wire::OrderRecord& order) {
     return edition && edition->replaced_by() != 0 && is_live_data(view, code);
 }
 
+// The clock follows a single file's corrections, so the latest one stands in for a file that is stopped.
+Bytes corrected_if_stopped(const ReadView& view, const Context& context, const std::string& code,
+                           const Bytes& content) {
+    if (!context.has(Change::kCorrectionsServeRegainedTime) ||
+        require_released(view, code, content).passed()) {
+        return content;
+    }
+    const auto edition = find_edition(view, code, edition_with(view, code, content));
+    const auto latest =
+        edition ? find_edition(view, code, original_of(view, *edition).latest()) : edition;
+    return latest ? latest->content() : content;
+}
+
 // Only the content that stops a licence's clock (rights/clock.h) may refuse its use in the time that it has regained.
 // That is no file at all for calls, or once a correction has taken the delivered edition's place.
 Bytes content_in_use(const ReadView& view, const Context& context, const wire::OrderRecord& order,
@@ -58,7 +71,10 @@ Bytes content_in_use(const ReadView& view, const Context& context, const wire::O
         return licensed_content(view, context, order);
     }
     if (!exists<tables::CallOffer>(view, order.listing())) {
-        return was_corrected(view, order) ? Bytes() : licensed_content(view, context, order);
+        return was_corrected(view, order)
+                   ? Bytes()
+                   : corrected_if_stopped(view, context, order.asset(),
+                                          licensed_content(view, context, order));
     }
     return is_live_data(view, order.asset()) ? Bytes() : peek_asset(view, order.asset())->content();
 }
