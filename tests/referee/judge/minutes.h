@@ -33,6 +33,7 @@ struct Edition {
     bool is_recalled = false;  // somebody has stopped, withdrawn or corrected it
     bool is_trivial = false;
     bool is_waiting = false;  // for an office
+    bool is_processed = false;
     Ms recorded = dated;
     Ms withdrawn = kNever;
 

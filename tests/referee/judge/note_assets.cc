@@ -28,7 +28,9 @@ void enter_edition(Asset& asset, const Event& event, const wire::EditionNote& no
     const auto number = static_cast<std::uint32_t>(std::stoul(stated));
     Edition edition{read_date(note.date(), event.time), kNever, number, asset.former_owners};
     edition.lacking.erase(event.act.sender);
-    edition.content = event.act.operation.record_collection().content();
+    edition.is_processed = event.act.operation.has_process_asset();
+    edition.content =
+        edition.is_processed ? asset.content : event.act.operation.record_collection().content();
     edition.recorded = event.time;
     edition.is_waiting = fact_in(event.receipt, "status") == "EDITION_WAITING";
     for (const char* empty : {"[]", "{}", "null"}) {
@@ -43,9 +45,11 @@ void enter_edition(Asset& asset, const Event& event, const wire::EditionNote& no
         asset.content_edition = number - 1;
         asset.editions.at(number - 1).appeared = event.time;
     }
-    const auto corrected = asset.editions.find(event.act.operation.has_process_asset()
-                                                   ? std::exchange(asset.content_edition, number)
-                                                   : note.replaces());
+    const auto corrected =
+        asset.editions.find(edition.is_processed ? asset.content_edition : note.replaces());
+    if (edition.content == asset.content) {
+        asset.content_edition = number;
+    }
     if (corrected != asset.editions.end()) {
         corrected->second.is_recalled = true;
         edition.original = corrected->second.original;

@@ -48,11 +48,12 @@ Ms deadline_of(const Deal& deal, const Edition& first, const Edition& edition) {
 
 bool is_in_periods(const Minutes& minutes, const Deal& deal, const Edition& first,
                    const Edition& edition) {
+    // An order after the licence's end is a first one, whichever order it names.
     const bool is_continued =
-        !deal.follows.empty() && minutes.deals.at(deal.follows).is_subscription();
+        !deal.renews.empty() && minutes.deals.at(deal.renews).is_subscription();
     const Ms earliest = std::min(deal.dates.from, is_continued ? kNever : first.dated);
     const Ms span_end = deal.dates.from + deal.term();
-    if (deal.follows.empty() && edition.appeared < deal.placed &&
+    if (deal.renews.empty() && edition.appeared < deal.placed &&
         edition.dated <= std::min(first.dated, deal.placed - 1)) {
         return false;
     }

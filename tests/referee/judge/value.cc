@@ -1,5 +1,6 @@
 // Value: a buyer pays the signed price of what it could obtain, obtains no more, and each payee has its share.
 #include <algorithm>
+#include <ranges>
 
 #include "tests/referee/judge/questions.h"
 #include "tests/referee/judge/worth.h"
@@ -79,16 +80,17 @@ void ask_earner(const Minutes& minutes, const Deal& deal, Findings& findings) {
     if (!deal.is_periodic() || !asset.sources.empty()) {
         return;
     }
+    // Only a later edition takes over from the seller's, because it may have bought the series back.
     Ms succeeded = kNever;
-    for (const auto& [number, edition] : asset.editions) {
-        succeeded =
-            std::min(succeeded, edition.lacking.contains(deal.seller) ? edition.appeared : kNever);
+    std::int64_t own = 0;
+    for (const auto& [number, edition] : std::views::reverse(asset.editions)) {
+        if (edition.lacking.contains(deal.seller)) {
+            succeeded = std::min(succeeded, edition.appeared);
+        } else if (deal.obtained.contains(number) &&
+                   edition.dated - lead_of(minutes, deal) < succeeded + deal.frequency.length) {
+            ++own;
+        }
     }
-    const auto own = std::ranges::count_if(deal.obtained, [&](const auto& one) {
-        const Edition& edition = asset.editions.at(one.first);
-        return !edition.lacking.contains(deal.seller) &&
-               edition.dated - lead_of(minutes, deal) < succeeded + deal.frequency.length;
-    });
     const Fen most = price_of_periods(minutes, deal, own);
     if (const Fen got = flow_of(deal.flows, deal.seller);
         own < std::ssize(deal.obtained) && got > most + kRounding) {

@@ -165,7 +165,9 @@ Sight Watch::sight_of(const Deal& deal) const {
         return sight;
     }
     for (const auto& [number, edition] : editions) {
-        if (!deal.is_subscription() && edition.original == number) {
+        const bool is_history =
+            minutes.is_dated(deal) && edition.original != editions.at(deal.first_edition).original;
+        if (!deal.is_subscription() && (edition.original == number || is_history)) {
             continue;
         }
         const Code code = ask(deal, number).code;
@@ -188,7 +190,7 @@ void Watch::collect_editions(Deal& deal, std::uint32_t first) {
     }
     for (auto& [number, edition] : minutes.assets.at(deal.asset()).editions) {
         // A processed file appears with its review, whose receipt names no edition.
-        const bool is_held_back = edition.is_waiting && !edition.content.empty();
+        const bool is_held_back = edition.is_waiting && !edition.is_processed;
         if (number >= first && !is_held_back && !deal.obtained.contains(number) &&
             (!is_closed || can_earn(minutes, deal, number)) && ask(deal, number).is_open()) {
             deal.obtained[number] = now();
@@ -285,7 +287,9 @@ void Watch::count_time(Deal& deal, Ms time) {
                 continue;
             }
             if (!deal.sight.is_open()) {
-                deal.refused += before->sight.is_open() ? time : time_in_span(deal, now(), time);
+                // Only an earlier term that is paid for, and stopped too, regains this time itself.
+                const bool is_regained = !before->sight.is_open() && before->price != 0;
+                deal.refused += is_regained ? time_in_span(deal, now(), time) : time;
             }
             // What a ruling adds to an earlier term may overlap this one.
             deal.forgone += before->hearing.verdicts.empty() ? 0 : time;
