@@ -1,6 +1,7 @@
 #include "contracts/rights/delivery_stops.h"
 
 #include <cstdint>
+#include <utility>
 
 #include "contracts/core/records.h"
 #include "contracts/rights/editions.h"
@@ -8,6 +9,8 @@
 #include "ledger/model/delivery_keys.h"
 #include "ledger/model/edition_keys.h"
 #include "ledger/model/hosting_keys.h"
+#include "contracts/rights/asset_records.h"
+#include "contracts/rights/asset_rules.h"
 
 namespace sanquan::contracts {
 namespace {
@@ -16,6 +19,23 @@ namespace {
 constexpr int kClockedCorrectionsMax = 16;
 
 Bytes withdrawals_subject(std::string_view seller) { return keys::service(seller) + "/withdrawn"; }
+
+Bytes past_services_subject(std::string_view seller) { return keys::service(seller) + "/served"; }
+
+Bytes past_hosting_subject(std::string_view code, std::string_view seller) {
+    return keys::join({"asset", code, "hosted-for", seller});
+}
+
+Bytes without_share_subject(std::string_view code, std::string_view organisation) {
+    return keys::join({"asset", code, "not-owned-by", organisation});
+}
+
+Shared<wire::HostedRecord> present_hosting(const ReadView& view, std::string_view code,
+                                           std::string_view seller) {
+    const auto chosen = peek<tables::Host>(view, seller);
+    const auto hosted = chosen ? peek<tables::Hosted>(view, chosen->host(), code, seller) : nullptr;
+    return hosted && hosted->ended_ms() == 0 ? hosted : nullptr;
+}
 
 }  // namespace
 
@@ -63,9 +83,7 @@ Spans stops_of_hosting(const ReadView& view, TimeMs now, std::string_view code,
     if (!spans.empty()) {
         spans = common_spans(spans, spans_of(view, keys::undeliverable(code, seller)));
     }
-    const auto chosen = peek<tables::Host>(view, seller);
-    const auto hosted = chosen ? peek<tables::Hosted>(view, chosen->host(), code, seller) : nullptr;
-    if (hosted && hosted->ended_ms() == 0) {
+    if (const auto hosted = present_hosting(view, code, seller)) {
         add_spans(common_spans(stops_of_host(view, now, hosted->host()),
                                {{hosted->since_ms(), kUntilDecided}}),
                   spans);
@@ -109,6 +127,65 @@ void note_service_withdrawn(Overlay& overlay, const Context& context, std::strin
 void note_service_resumed(Overlay& overlay, const Context& context, std::string_view seller) {
     if (context.has(Change::kDatesAndWeeks)) {
         note_stop(overlay, withdrawals_subject(seller), context.time, 0);
+    }
+}
+
+Spans spans_served_as_owner(const ReadView& view, TimeMs now, std::string_view code,
+                            std::string_view owner) {
+    Spans unable = spans_of(view, without_share_subject(code, owner));
+    if (unable.empty() && share_of(*peek_asset(view, code), owner) == 0) {
+        return {};
+    }
+    add_stops(view, keys::organisation(owner), unable);
+    add_spans(stops_of_hosting(view, now, code, owner), unable);
+    add_spans(marked_spans(view, code, owner), unable);
+
+    Spans served = spans_of(view, past_services_subject(owner));
+    add_stops(view, past_hosting_subject(code, owner), served);
+    if (const auto service = peek<tables::Service>(view, owner)) {
+        served.push_back({service->published_ms(), kUntilDecided});
+    }
+    if (const auto hosted = present_hosting(view, code, owner)) {
+        served.push_back({hosted->since_ms(), kUntilDecided});
+    }
+    return spans_without(std::move(served), std::move(unable));
+}
+
+void note_past_service(Overlay& overlay, const Context& context, std::string_view seller,
+                       std::uint64_t since_ms) {
+    if (context.has(Change::kDatesAndWeeks) && since_ms < context.time.value) {
+        note_past_stop(overlay, past_services_subject(seller), {since_ms, context.time.value});
+    }
+}
+
+void note_past_hosting(Overlay& overlay, const Context& context, const wire::HostedRecord& hosted) {
+    if (context.has(Change::kDatesAndWeeks) && hosted.since_ms() < hosted.ended_ms()) {
+        note_past_stop(overlay, past_hosting_subject(hosted.asset(), hosted.seller()),
+                       {hosted.since_ms(), hosted.ended_ms()});
+    }
+}
+
+void note_series_owners(Overlay& overlay, const Context& context, std::string_view code,
+                        const wire::AssetRecord& before, const wire::AssetRecord& after) {
+    if (!context.has(Change::kDatesAndWeeks)) {
+        return;
+    }
+    for (const wire::OwnershipShare& owner : before.owners()) {
+        if (share_of(after, owner.organisation()) == 0) {
+            note_stop(overlay, without_share_subject(code, owner.organisation()), context.time,
+                      kUntilDecided);
+        }
+    }
+    for (const wire::OwnershipShare& owner : after.owners()) {
+        if (share_of(before, owner.organisation()) != 0) {
+            continue;
+        }
+        const Bytes subject = without_share_subject(code, owner.organisation());
+        if (spans_of(overlay, subject).empty()) {
+            note_past_stop(overlay, subject, {0, context.time.value});
+        } else {
+            note_stop(overlay, subject, context.time, 0);
+        }
     }
 }
 

@@ -36,4 +36,14 @@ Spans withdrawn_spans(const ReadView& view, std::string_view seller);
 void note_service_withdrawn(Overlay& overlay, const Context& context, std::string_view seller);
 void note_service_resumed(Overlay& overlay, const Context& context, std::string_view seller);
 
+// When the organisation owned the series, and had a service or a host for it that was neither stopped nor marked.
+Spans spans_served_as_owner(const ReadView& view, TimeMs now, std::string_view code,
+                            std::string_view owner);
+// These keep that time known after a server or the owners have changed.
+void note_past_service(Overlay& overlay, const Context& context, std::string_view seller,
+                       std::uint64_t since_ms);
+void note_past_hosting(Overlay& overlay, const Context& context, const wire::HostedRecord& hosted);
+void note_series_owners(Overlay& overlay, const Context& context, std::string_view code,
+                        const wire::AssetRecord& before, const wire::AssetRecord& after);
+
 }  // namespace sanquan::contracts

@@ -78,6 +78,15 @@ Spans common_spans(Spans one, Spans other) {
     return common;
 }
 
+Spans spans_without(Spans spans, Spans left_out) {
+    Spans rest{{0, kUntilDecided}};
+    for (const Span& span : merged_spans(std::move(left_out))) {
+        rest.back().until = span.from;
+        rest.push_back({span.until, kUntilDecided});
+    }
+    return common_spans(std::move(spans), std::move(rest));
+}
+
 std::uint64_t end_after(Span term, Spans stops) {
     std::ranges::sort(stops, {}, &Span::from);
     std::uint64_t end = term.until;

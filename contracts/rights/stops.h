@@ -31,6 +31,8 @@ void add_spans(const Spans& more, Spans& spans);
 Spans merged_spans(Spans spans);
 // The time that lies in both, likewise.
 Spans common_spans(Spans one, Spans other);
+// The time that lies in the first and not in the second, likewise.
+Spans spans_without(Spans spans, Spans left_out);
 
 // When a term ends that stands still during the stops. A stop postpones only an end that has not come yet.
 std::uint64_t end_after(Span term, Spans stops);

@@ -14,6 +14,7 @@
 #include "contracts/rights/split.h"
 #include "contracts/rights/use_chain.h"
 #include "ledger/model/split_keys.h"
+#include "contracts/rights/delivery_stops.h"
 
 namespace sanquan::contracts {
 namespace {
@@ -80,6 +81,7 @@ Verdict pass_subscribers_on(Passage& passage, const Handover& handover) {
         !(is_live_data(view, code) || exists<tables::Series>(view, code))) {
         return kPass;
     }
+    note_series_owners(passage.overlay, passage.context, code, handover.before, handover.after);
     wire::SeriesHandover record;
     for (const std::string& seller : handover.sellers) {
         if (leaves_subscribers(passage, handover, seller)) {

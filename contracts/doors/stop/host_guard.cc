@@ -47,6 +47,7 @@ Verdict clock_hosting(Passage& passage, const Written<wire::HostedRecord>& writt
         note_stop(passage.overlay, subject, now, 0);
         return kPass;
     }
+    note_past_hosting(passage.overlay, passage.context, hosted);
     Spans spans = common_spans(stops_of_host(passage.overlay, now, hosted.host()),
                                {{hosted.since_ms(), now.value}});
     spans.push_back({now.value, kUntilDecided});
@@ -57,6 +58,10 @@ Verdict clock_hosting(Passage& passage, const Written<wire::HostedRecord>& writt
 }
 
 Verdict clock_own_server(Passage& passage, const Written<wire::ServiceRecord>& service) {
+    if (service.before) {
+        note_past_service(passage.overlay, passage.context, service.id,
+                          service.before->published_ms());
+    }
     if (service.after) {
         note_stop(passage.overlay, keys::service(service.id), passage.context.time, 0);
     }

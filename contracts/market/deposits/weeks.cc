@@ -2,6 +2,8 @@
 
 #include <algorithm>
 #include <cstdint>
+#include <set>
+#include <string>
 #include <utility>
 
 #include "contracts/market/deposits/escrow.h"
@@ -16,6 +18,7 @@
 #include "ledger/codec/state_stop.pb.h"
 #include "ledger/model/holding_keys.h"
 #include "ledger/model/state_keys.h"
+#include "contracts/rights/asset_records.h"
 
 namespace sanquan::contracts {
 namespace {
@@ -29,15 +32,10 @@ bool is_barred_at(const Spans& bars, std::uint64_t moment) {
 }
 
 // When the seller had withdrawn the service under which the order was placed, while the series was its own.
-// It is no bar if the order pays another owner, who may be serving in the seller's place.
 Spans unserved_spans(const ReadView& view, const wire::OrderRecord& order) {
     Spans spans = withdrawn_spans(view, order.seller());
     std::erase_if(spans, [&](Span span) { return span.from < order.placed_ms(); });
-    const auto is_other_owner = [&](const wire::SplitShare& share) {
-        return share.part() == wire::OWNER && share.organisation() != order.seller();
-    };
-    if (spans.empty() ||
-        std::ranges::any_of(split_of_listing(view, order.listing()).shares(), is_other_owner)) {
+    if (spans.empty()) {
         return {};
     }
     Spans serving{{0, kUntilDecided}};
@@ -50,6 +48,27 @@ Spans unserved_spans(const ReadView& view, const wire::OrderRecord& order) {
     return common_spans(std::move(spans), std::move(serving));
 }
 
+// When an owner could serve the buyer in the seller's place (access/terms.cc).
+Spans spans_served_by_owners(const ReadView& view, TimeMs now, const wire::OrderRecord& order) {
+    std::set<std::string> candidates;
+    const auto add = [&](const auto& shares) {
+        for (const auto& share : shares) {
+            candidates.insert(share.organisation());
+        }
+    };
+    add(peek_asset(view, order.asset())->owners());
+    add(split_of_listing(view, order.listing()).shares());
+    for (const OrderHandover& handover : handovers_of(view, order)) {
+        add(handover.record.before());
+    }
+    candidates.erase(order.buyer());
+    Spans spans;
+    for (const std::string& candidate : candidates) {
+        add_spans(spans_served_as_owner(view, now, order.asset(), candidate), spans);
+    }
+    return spans;
+}
+
 }  // namespace
 
 Weeks::Weeks(const ReadView& view, const Context& context, const wire::OrderRecord& order)
@@ -57,8 +76,11 @@ Weeks::Weeks(const ReadView& view, const Context& context, const wire::OrderReco
     const auto licence = peek_existing<tables::Grant>(view, order.usage_grant());
     opened_ms_ = std::max(order.settled_ms(), licence->valid_from_ms());
     bars_ = barred_spans(view, context, order.usage_grant(), *licence);
-    add_spans(undeliverable_spans(view, context, *licence), bars_);
-    add_spans(unserved_spans(view, order), bars_);
+    Spans failures = undeliverable_spans(view, context, *licence);
+    add_spans(unserved_spans(view, order), failures);
+    if (!failures.empty()) {
+        add_spans(spans_without(std::move(failures), spans_served_by_owners(view, context.time, order)), bars_);
+    }
     bars_.push_back({licence_lost_at(view, context, order).value, kUntilDecided});
     for (const wire::ComplaintPause& pause : account_->pauses()) {
         complaints_.push_back({pause.from_ms(), pause.until_ms()});

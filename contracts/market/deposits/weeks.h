@@ -1,7 +1,7 @@
 // An edition's money leaves escrow after a week in which the buyer could download it and complain. Pure.
 //
 // The week begins when the edition is out and the order is settled. The licence's expiry does not shorten it. Whatever stops the
-// licence (rights/clock.h) or the edition's bytes pauses it, and so does the mark "undeliverable".
+// licence (rights/clock.h) or the edition's bytes pauses it, and so does the mark "undeliverable" while no owner serves instead.
 #pragma once
 
 #include <cstdint>

@@ -207,6 +207,8 @@ void enter_withdrawals(Minutes& minutes, const Event& event) {
         minutes.withdrawn.erase(act.sender);
     } else if (act.operation.has_publish_service() && minutes.serving.erase(act.sender) != 0) {
         minutes.withdrawn[act.sender] = event.time;
+    } else if (act.operation.has_claim_organisation()) {
+        minutes.serving.erase(act.operation.claim_organisation().id());
     }
 }
 

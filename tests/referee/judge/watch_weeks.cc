@@ -8,14 +8,29 @@
 namespace sanquan::referee {
 namespace {
 
-// The seller has withdrawn its service since the order, and the terms name no other owner that could serve.
-bool is_left_without_service(const Minutes& minutes, const Deal& deal) {
+// The seller is marked, or has withdrawn its service since the order.
+bool has_seller_failed(const Minutes& minutes, const Deal& deal) {
     const auto since = minutes.withdrawn.find(deal.seller);
-    return since != minutes.withdrawn.end() && since->second >= deal.placed &&
-           deal.server == deal.seller &&
-           std::ranges::none_of(deal.terms->split(), [&](const wire::SplitShare& share) {
-               return share.part() == wire::OWNER && share.organisation() != deal.seller;
-           });
+    return minutes.assets.at(deal.asset()).undeliverable.contains(deal.server) ||
+           (since != minutes.withdrawn.end() && since->second >= deal.placed &&
+            deal.server == deal.seller);
+}
+
+// The servers of the owners that are not marked.
+Names servers_of_owners(const Minutes& minutes, const Deal& deal) {
+    const Asset& asset = minutes.assets.at(deal.asset());
+    Names servers;
+    for (const auto& [owner, part] : asset.owners) {
+        if (owner == deal.buyer || asset.undeliverable.contains(owner)) {
+            continue;
+        }
+        if (minutes.serving.contains(owner)) {
+            servers.insert(owner);
+        } else if (asset.servers.contains(owner) && !asset.servers.at(owner).empty()) {
+            servers.insert(asset.servers.at(owner));
+        }
+    }
+    return servers;
 }
 
 }  // namespace
@@ -58,8 +73,14 @@ void Watch::look_at_weeks(Deal& deal, bool asks_each) {
     if (!has_weeks(deal)) {
         return;
     }
-    if (minutes.assets.at(deal.asset()).undeliverable.contains(deal.server) ||
-        is_left_without_service(minutes, deal)) {
+    const bool has_failed = has_seller_failed(minutes, deal);
+    const Names substitutes = has_failed ? servers_of_owners(minutes, deal) : Names();
+    const auto is_substituted = [&](std::uint32_t number) {
+        return std::ranges::any_of(substitutes, [&](const std::string& server) {
+            return ledger.access({.server = server, .order = deal.id, .edition = number}).code == Code::kOk;
+        });
+    };
+    if (has_failed && substitutes.empty()) {
         weeks.was_barred = true;
         return;
     }
@@ -67,11 +88,15 @@ void Watch::look_at_weeks(Deal& deal, bool asks_each) {
         if (edition.appeared == kNever || !can_earn(minutes, deal, number)) {
             continue;
         }
-        if (are_same && (ran.contains(number) || barred.contains(number))) {
+        if (are_same && !has_failed && (ran.contains(number) || barred.contains(number))) {
             (ran.contains(number) ? weeks.running : weeks.barred).insert(number);
             continue;
         }
         const Code code = ask(deal, number).code;
+        if (code == Code::kOk && has_failed && !is_substituted(number)) {
+            weeks.was_barred = true;
+            continue;
+        }
         if (code == Code::kOk) {
             deal.obtained.emplace(number, now());
         }
