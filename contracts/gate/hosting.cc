@@ -86,15 +86,47 @@ Verdict require_hostable_data(const ReadView& view, const Context& context,
                   : kPass;
 }
 
+// Data of unknown class has the duties of public data, as in the requirements.
+bool counts_as_public(const ReadView& view, const Context& context, const std::string& code) {
+    return peek_asset(view, code)->source_class() <= wire::PUBLIC_DATA ||
+           is_also_public_data(view, context, code);
+}
+
+Bytes public_data_subject(const std::string& code) { return keys::asset(code) + "/public"; }
+
 }  // namespace
 
-// Data of unknown class has the duties of public data, as in the requirements.
 bool is_raw_public_data(const ReadView& view, const Context& context, const std::string& code,
                         ByteView content) {
-    const auto asset = peek_asset(view, code);
-    const bool is_public =
-        asset->source_class() <= wire::PUBLIC_DATA || is_also_public_data(view, context, code);
-    return is_public && !asset->derived() && is_unprocessed(view, code, content);
+    return counts_as_public(view, context, code) && !peek_asset(view, code)->derived() &&
+           is_unprocessed(view, code, content);
+}
+
+Spans public_data_spans(const ReadView& view, const Context& context, const std::string& code) {
+    if (peek_asset(view, code)->derived() || is_open_data(view, context, code)) {
+        return {};
+    }
+    Spans spans = spans_of(view, public_data_subject(code));
+    // A change that came through a twin has no recorded time.
+    const bool is_noted = !spans.empty() && spans.back().until == kUntilDecided;
+    const bool is_public = counts_as_public(view, context, code);
+    if (is_public && !is_noted) {
+        spans.push_back({0, kUntilDecided});
+    } else if (is_noted && !is_public) {
+        spans.pop_back();
+    }
+    return spans;
+}
+
+void note_public_data(const ReadView& before, Overlay& overlay, const Context& context,
+                      const std::string& code) {
+    if (!context.has(Change::kDatesAndWeeks) || !exists<tables::Clock>(before, code)) {
+        return;
+    }
+    const bool is_public = counts_as_public(overlay, context, code);
+    if (is_public != counts_as_public(before, context, code)) {
+        note_stop(overlay, public_data_subject(code), context.time, is_public ? kUntilDecided : 0);
+    }
 }
 
 // While the present content is marked, every processing so far was a correction.

@@ -18,6 +18,7 @@
 #include "ledger/codec/edition.pb.h"
 #include "ledger/codec/hosting.pb.h"
 #include "ledger/codec/state_market.pb.h"
+#include "contracts/rights/stops.h"
 
 namespace sanquan::contracts {
 
@@ -26,6 +27,12 @@ bool is_unprocessed(const ReadView& view, const std::string& code, ByteView cont
 // Whether it is also public data.
 bool is_raw_public_data(const ReadView& view, const Context& context, const std::string& code,
                         ByteView content);
+
+// When buyers could not download the asset's unprocessed content, because it counted as public data.
+Spans public_data_spans(const ReadView& view, const Context& context, const std::string& code);
+// Records that an operation began or ended such a time, if the asset has paid licences.
+void note_public_data(const ReadView& before, Overlay& overlay, const Context& context,
+                      const std::string& code);
 
 // Null unless the host offers hosting, is active and still has its role.
 Shared<wire::HostServiceRecord> standing_offer(const ReadView& view, const Context& context,

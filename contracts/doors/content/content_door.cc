@@ -6,6 +6,7 @@
 #include "contracts/doors/content/guards.h"
 #include "contracts/doors/doors.h"
 #include "contracts/rights/earlier_content.h"
+#include "contracts/gate/hosting.h"
 
 namespace sanquan::contracts {
 namespace content_door {
@@ -20,6 +21,9 @@ Verdict guard_asset(Passage& passage, const Written<wire::AssetRecord>& asset) {
         track_processing(passage.overlay, asset.id, *asset.after);
     }
     note_source_class(passage, asset);
+    if (asset.before->source_class() != asset.after->source_class()) {
+        note_public_data(passage.before(), passage.overlay, passage.context, std::string(asset.id));
+    }
     SANQUAN_TRY_PASS(guard_content(passage, asset));
     return guard_owners(passage, asset);
 }

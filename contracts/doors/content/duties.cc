@@ -9,6 +9,7 @@
 #include "contracts/rights/asset_records.h"
 #include "contracts/rights/asset_rules.h"
 #include "ledger/model/content_keys.h"
+#include "contracts/gate/hosting.h"
 
 namespace sanquan::contracts::content_door {
 namespace {
@@ -69,6 +70,7 @@ bool is_desensitised(const ReadView& view, const wire::ContentHolder& holder, By
 void inherit_duties(Passage& passage, const std::string& code, const wire::ContentHolder& earlier,
                     ByteView digest) {
     inherit_class(passage, code, earlier, digest);
+    note_public_data(passage.before(), passage.overlay, passage.context, code);
     Overlay& overlay = passage.overlay;
     const Twins theirs = twins_of(overlay, earlier.asset());
     const auto channel =

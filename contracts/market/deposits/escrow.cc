@@ -212,7 +212,7 @@ bool settle_by_account(Overlay& overlay, const Context& context, const wire::Ord
     if (deposit.status() == wire::DEPOSIT_DISPUTED) {
         award_from_account(overlay, context, order, deposit, refund_basis_points, facts);
         if (follows_dates(overlay, order.id())) {
-            note_complaint_pause(overlay, context, order);
+            postpone_weeks(overlay, context, order, complained_at(overlay, order));
         } else if (refund_basis_points == 0) {
             reopen_for_paused_editions(overlay, context, order);
         }

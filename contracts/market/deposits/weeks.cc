@@ -19,6 +19,7 @@
 #include "ledger/model/holding_keys.h"
 #include "ledger/model/state_keys.h"
 #include "contracts/rights/asset_records.h"
+#include "contracts/gate/hosting.h"
 
 namespace sanquan::contracts {
 namespace {
@@ -81,6 +82,7 @@ Weeks::Weeks(const ReadView& view, const Context& context, const wire::OrderReco
     if (!failures.empty()) {
         add_spans(spans_without(std::move(failures), spans_served_by_owners(view, context.time, order)), bars_);
     }
+    public_ = public_data_spans(view, context, order.asset());
     bars_.push_back({licence_lost_at(view, context, order).value, kUntilDecided});
     for (const wire::ComplaintPause& pause : account_->pauses()) {
         complaints_.push_back({pause.from_ms(), pause.until_ms()});
@@ -108,6 +110,9 @@ Spans Weeks::bars_of(const ReadView& view, const wire::EditionRecord& edition) c
         (edition.status() != wire::EDITION_PUBLISHED ||
          require_released(view, edition.asset(), edition.content()).refused())) {
         bars.push_back({0, kUntilDecided});
+    }
+    if (!public_.empty() && is_unprocessed(view, edition.asset(), edition.content())) {
+        add_spans(public_, bars);
     }
     return bars;
 }
@@ -142,14 +147,14 @@ bool Weeks::was_given_up(const ReadView& view, const wire::EditionRecord& editio
            (is_barred_at(bars_, closed_ms_) || is_barred_at(bars_of(view, edition), closed_ms_));
 }
 
-void note_complaint_pause(Overlay& overlay, const Context& context,
-                          const wire::OrderRecord& order) {
+void postpone_weeks(Overlay& overlay, const Context& context, const wire::OrderRecord& order,
+                    TimeMs since) {
     wire::OrderAccountRecord account = *find_account(overlay, order.id());
     if (account.pauses_size() == kComplaintPausesMax) {
         account.mutable_pauses()->DeleteSubrange(0, 1);
     }
     wire::ComplaintPause& pause = *account.add_pauses();
-    pause.set_from_ms(complained_at(overlay, order).value);
+    pause.set_from_ms(since.value);
     pause.set_until_ms(context.time.value);
     store(overlay, keys::order_account(order.id()), account);
 }

@@ -34,7 +34,7 @@ class Weeks {
     // Whether the deposit closed before the edition appeared, or while a bar held up its week.
     [[nodiscard]] bool was_given_up(const ReadView& view, const wire::EditionRecord& edition) const;
 
-    // When a verdict, a withdrawal of consent or an office's stop barred these bytes.
+    // When a verdict, a withdrawal of consent, an office's stop or the ban on raw public data barred these bytes.
     [[nodiscard]] Spans bars_of(const ReadView& view, const wire::EditionRecord& edition) const;
 
   private:
@@ -43,10 +43,12 @@ class Weeks {
     std::uint64_t opened_ms_ = 0;
     std::uint64_t closed_ms_ = kUntilDecided;
     Spans bars_;
+    Spans public_;  // these bar only unprocessed editions
     Spans complaints_;
 };
 
-// Remembers the order's complaint, which ends now.
-void note_complaint_pause(Overlay& overlay, const Context& context, const wire::OrderRecord& order);
+// The editions that appeared after `since` begin their weeks now, as at the end of a complaint.
+void postpone_weeks(Overlay& overlay, const Context& context, const wire::OrderRecord& order,
+                    TimeMs since);
 
 }  // namespace sanquan::contracts

@@ -11,6 +11,7 @@
 #include "contracts/money/deposit_records.h"
 #include "contracts/rights/clock.h"
 #include "ledger/model/holding_keys.h"
+#include "contracts/market/deposits/weeks.h"
 
 namespace sanquan::contracts {
 namespace {
@@ -101,6 +102,10 @@ void move_renewals_forward(Overlay& overlay, const Context& context,
             const auto renewal = peek_order(overlay, id).record;
             const std::uint64_t stopped = stopped_so_far(overlay, context, *renewal);
             begins = move_licence_to(overlay, *renewal, begins - stopped) + stopped;
+            // The editions that it gains could not be downloaded under it so far.
+            if (follows_dates(overlay, id) && from < find_account(overlay, id)->from_ms()) {
+                postpone_weeks(overlay, context, *renewal, TimeMs{renewal->placed_ms()});
+            }
             from = move_span_to(overlay, id, from);
         }
     }

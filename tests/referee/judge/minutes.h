@@ -123,6 +123,7 @@ struct Deal {
     std::string server;  // the seller, or whoever has bought its series
     int servers_share = 0;
     std::shared_ptr<const wire::CreateListing> terms;
+    bool is_by_former_owner = false;  // it operates for the new owners, who give it their editions
     bool buys_title = false;
     bool is_sealed = false;
     Fen price = 0;

@@ -75,8 +75,9 @@ void enter_processing(Asset& asset, const Event& event) {
 void enter_edition_change(Minutes& minutes, const Event& event) {
     const auto& change = event.act.operation.change_edition();
     Edition& edition = minutes.assets[change.asset()].editions[change.edition()];
-    edition.is_waiting &= change.change() != wire::WITHDRAW_EDITION &&
-                          fact_in(event.receipt, "status") == "EDITION_WAITING";
+    // An edition waits again when its stop is lifted and another office has yet to approve it.
+    edition.is_waiting = change.change() != wire::WITHDRAW_EDITION && edition.withdrawn == kNever &&
+                         fact_in(event.receipt, "status") == "EDITION_WAITING";
     if (change.change() == wire::WITHDRAW_EDITION) {
         edition.withdrawn = event.time;
     }

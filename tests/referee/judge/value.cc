@@ -77,7 +77,7 @@ void ask_shares(const Minutes& minutes, const Deal& deal, Findings& findings) {
 // Whoever delivers a period earns it.
 void ask_earner(const Minutes& minutes, const Deal& deal, Findings& findings) {
     const Asset& asset = minutes.assets.at(deal.asset());
-    if (!deal.is_periodic() || !asset.sources.empty()) {
+    if (!deal.is_periodic() || deal.is_by_former_owner || !asset.sources.empty()) {
         return;
     }
     // Only a later edition takes over from the seller's, because it may have bought the series back.
