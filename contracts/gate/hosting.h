@@ -15,10 +15,10 @@
 #include <string>
 
 #include "contracts/core/contract.h"
+#include "contracts/rights/stops.h"
 #include "ledger/codec/edition.pb.h"
 #include "ledger/codec/hosting.pb.h"
 #include "ledger/codec/state_market.pb.h"
-#include "contracts/rights/stops.h"
 
 namespace sanquan::contracts {
 

@@ -4,13 +4,13 @@
 #include <utility>
 
 #include "contracts/core/records.h"
+#include "contracts/rights/asset_records.h"
+#include "contracts/rights/asset_rules.h"
 #include "contracts/rights/editions.h"
 #include "ledger/codec/state_party.pb.h"
 #include "ledger/model/delivery_keys.h"
 #include "ledger/model/edition_keys.h"
 #include "ledger/model/hosting_keys.h"
-#include "contracts/rights/asset_records.h"
-#include "contracts/rights/asset_rules.h"
 
 namespace sanquan::contracts {
 namespace {

@@ -5,8 +5,8 @@
 #include "contracts/core/rows.h"
 #include "contracts/doors/content/guards.h"
 #include "contracts/doors/doors.h"
-#include "contracts/rights/earlier_content.h"
 #include "contracts/gate/hosting.h"
+#include "contracts/rights/earlier_content.h"
 
 namespace sanquan::contracts {
 namespace content_door {

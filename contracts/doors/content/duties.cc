@@ -5,11 +5,11 @@
 #include "contracts/core/explain.h"
 #include "contracts/core/records.h"
 #include "contracts/doors/content/guards.h"
+#include "contracts/gate/hosting.h"
 #include "contracts/policy/provision.h"
 #include "contracts/rights/asset_records.h"
 #include "contracts/rights/asset_rules.h"
 #include "ledger/model/content_keys.h"
-#include "contracts/gate/hosting.h"
 
 namespace sanquan::contracts::content_door {
 namespace {

@@ -10,11 +10,11 @@
 #include "contracts/doors/ownership/handover.h"
 #include "contracts/market/ownership/seller_powers.h"
 #include "contracts/rights/asset_rules.h"
+#include "contracts/rights/delivery_stops.h"
 #include "contracts/rights/editions.h"
 #include "contracts/rights/split.h"
 #include "contracts/rights/use_chain.h"
 #include "ledger/model/split_keys.h"
-#include "contracts/rights/delivery_stops.h"
 
 namespace sanquan::contracts {
 namespace {

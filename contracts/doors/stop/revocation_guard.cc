@@ -14,6 +14,7 @@
 #include "contracts/doors/stop/guards.h"
 #include "contracts/rights/asset_records.h"
 #include "contracts/rights/asset_rules.h"
+#include "contracts/rights/clock.h"
 #include "contracts/rights/grant_chain.h"
 #include "contracts/rights/majority.h"
 #include "contracts/rights/paid.h"
@@ -23,7 +24,6 @@
 #include "ledger/model/bank_keys.h"
 #include "ledger/model/ownership_keys.h"
 #include "ledger/model/stop_keys.h"
-#include "contracts/rights/clock.h"
 
 namespace sanquan::contracts::stop_door {
 namespace {

@@ -6,11 +6,13 @@
 #include <string>
 #include <utility>
 
+#include "contracts/gate/hosting.h"
 #include "contracts/market/deposits/escrow.h"
 #include "contracts/market/disputes/disputes.h"
 #include "contracts/market/listings/fair_split.h"
 #include "contracts/market/orders/fixed_terms.h"
 #include "contracts/money/deposit_records.h"
+#include "contracts/rights/asset_records.h"
 #include "contracts/rights/clock.h"
 #include "contracts/rights/delivery_stops.h"
 #include "contracts/rights/editions.h"
@@ -18,8 +20,6 @@
 #include "ledger/codec/state_stop.pb.h"
 #include "ledger/model/holding_keys.h"
 #include "ledger/model/state_keys.h"
-#include "contracts/rights/asset_records.h"
-#include "contracts/gate/hosting.h"
 
 namespace sanquan::contracts {
 namespace {
@@ -80,7 +80,9 @@ Weeks::Weeks(const ReadView& view, const Context& context, const wire::OrderReco
     Spans failures = undeliverable_spans(view, context, *licence);
     add_spans(unserved_spans(view, order), failures);
     if (!failures.empty()) {
-        add_spans(spans_without(std::move(failures), spans_served_by_owners(view, context.time, order)), bars_);
+        add_spans(
+            spans_without(std::move(failures), spans_served_by_owners(view, context.time, order)),
+            bars_);
     }
     public_ = public_data_spans(view, context, order.asset());
     bars_.push_back({licence_lost_at(view, context, order).value, kUntilDecided});

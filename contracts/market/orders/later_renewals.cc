@@ -5,13 +5,13 @@
 
 #include "contracts/core/explain.h"
 #include "contracts/core/records.h"
+#include "contracts/market/deposits/weeks.h"
 #include "contracts/market/market_rules.h"
 #include "contracts/market/orders/fixed_terms.h"
 #include "contracts/market/orders/holding.h"
 #include "contracts/money/deposit_records.h"
 #include "contracts/rights/clock.h"
 #include "ledger/model/holding_keys.h"
-#include "contracts/market/deposits/weeks.h"
 
 namespace sanquan::contracts {
 namespace {

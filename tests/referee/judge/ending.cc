@@ -71,7 +71,7 @@ void Ending::publish(const std::string& code) {
 void Ending::approve_editions(const std::string& code, std::uint32_t first) {
     for (const auto& [number, edition] : watch_.minutes.assets.at(code).editions) {
         for (const std::string& office : watch_.cast.offices) {
-            if (number >= first && edition.is_waiting) {
+            if (number >= first && (edition.is_waiting || edition.may_wait)) {
                 attempt(make_act(office,
                                  "change_edition { asset: '%' edition: % change: APPROVE_EDITION }",
                                  {code, std::to_string(number)}));

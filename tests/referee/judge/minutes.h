@@ -34,6 +34,7 @@ struct Edition {
     bool is_trivial = false;
     bool is_waiting = false;  // for an office
     bool is_processed = false;
+    bool may_wait = false;  // the receipt of an appeal does not say whether an approval is missing
     Ms recorded = dated;
     Ms withdrawn = kNever;
 

@@ -75,6 +75,9 @@ void enter_processing(Asset& asset, const Event& event) {
 void enter_edition_change(Minutes& minutes, const Event& event) {
     const auto& change = event.act.operation.change_edition();
     Edition& edition = minutes.assets[change.asset()].editions[change.edition()];
+    if (std::exchange(edition.may_wait, false) && change.change() == wire::APPROVE_EDITION) {
+        edition.appeared = kNever;
+    }
     // An edition waits again when its stop is lifted and another office has yet to approve it.
     edition.is_waiting = change.change() != wire::WITHDRAW_EDITION && edition.withdrawn == kNever &&
                          fact_in(event.receipt, "status") == "EDITION_WAITING";
@@ -97,6 +100,7 @@ void enter_overturned_stop(Minutes& minutes, const std::string& subject, Ms time
     for (auto& [code, asset] : minutes.assets) {
         for (auto& [number, edition] : asset.editions) {
             if (subject == "edition/" + code + "/" + std::to_string(number)) {
+                edition.may_wait = edition.appeared == kNever;
                 edition.appeared = std::min(edition.appeared, time);
             }
         }
@@ -218,8 +222,11 @@ void enter_servers(Minutes& minutes, const Act& act) {
     const std::string& seller = ending.seller().empty() ? act.sender : ending.seller();
     for (auto& [code, asset] : minutes.assets) {
         if (act.operation.host_asset().asset() == code) {
-            asset.servers[seller] = act.operation.host_asset().host();
-            asset.undeliverable.erase(seller);
+            // Naming the same host again changes nothing, so its mark stays.
+            const std::string& host = act.operation.host_asset().host();
+            if (std::exchange(asset.servers[seller], host) != host) {
+                asset.undeliverable.erase(seller);
+            }
         } else if (!act.operation.publish_service().address().empty()) {
             asset.servers.erase(seller);
         } else if (act.operation.has_end_hosting() && asset.servers.contains(seller) &&

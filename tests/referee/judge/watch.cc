@@ -129,7 +129,8 @@ Sight Watch::ask(const Deal& deal, std::uint32_t edition) const {
         const bool is_hosted = !request.is_for_calls && asset.servers.contains(seller);
         const std::string& server = is_hosted ? asset.servers.at(seller) : seller;
         // Whoever buys an asset back gets its editions like any other new owner.
-        const bool lacks_bytes = edition != 0 && !deal.is_by_former_owner && !asset.owners.contains(seller) &&
+        const bool lacks_bytes = edition != 0 && !deal.is_by_former_owner &&
+                                 !asset.owners.contains(seller) &&
                                  asset.editions.at(edition).lacking.contains(seller);
         if (sight.is_open() || server.empty() || lacks_bytes) {
             continue;

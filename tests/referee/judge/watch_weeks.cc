@@ -45,14 +45,15 @@ void Watch::note_account(Deal& deal, const Event& event) {
     if (event.act.operation.has_place_order()) {
         const auto& editions = minutes.assets.at(deal.asset()).editions;
         deal.first_edition = editions.contains(deal.dates.edition) ? deal.dates.edition : 1;
-        deal.is_by_former_owner = minutes.assets.at(deal.asset()).former_owners.contains(deal.seller);
+        deal.is_by_former_owner =
+            minutes.assets.at(deal.asset()).former_owners.contains(deal.seller);
         const auto before = minutes.deals.find(deal.follows);
-        deal.repeats_edition =
-            before != minutes.deals.end() &&
-            editions.at(deal.first_edition).appeared <
-                std::max(before->second.dates.from, before->second.placed) +
-                    before->second.term() &&
-            (!before->second.is_undone || before->second.repeats_edition || flow_of(before->second.flows, deal.buyer) != 0);
+        deal.repeats_edition = before != minutes.deals.end() &&
+                               editions.at(deal.first_edition).appeared <
+                                   std::max(before->second.dates.from, before->second.placed) +
+                                       before->second.term() &&
+                               (!before->second.is_undone || before->second.repeats_edition ||
+                                flow_of(before->second.flows, deal.buyer) != 0);
     }
     if (deal.is_subscription() && !event.flows.empty()) {
         const Fen paid = -flow_of(deal.flows, deal.buyer) - deal.held();
@@ -78,7 +79,8 @@ void Watch::look_at_weeks(Deal& deal, bool asks_each) {
     const Names substitutes = has_failed ? servers_of_owners(minutes, deal) : Names();
     const auto is_substituted = [&](std::uint32_t number) {
         return std::ranges::any_of(substitutes, [&](const std::string& server) {
-            return ledger.access({.server = server, .order = deal.id, .edition = number}).code == Code::kOk;
+            return ledger.access({.server = server, .order = deal.id, .edition = number}).code ==
+                   Code::kOk;
         });
     };
     if (has_failed && substitutes.empty()) {
