@@ -20,6 +20,8 @@ namespace {
 
 // BOUND: a year of days. For earlier periods the calendar's entry speaks, unless it is doubtful.
 constexpr std::uint32_t kExaminedEditionsMax = 400;
+// BOUND: the corrections of the delivered edition, besides its latest one.
+constexpr int kExaminedCorrectionsMax = 16;
 
 // Judges editions for one order.
 struct EditionJudge {
@@ -47,7 +49,10 @@ struct EditionJudge {
             week = weeks.of(view, *edition);
         } else if (const auto series = series_of(view, order.asset());
                    std::ranges::count(series->waiting(), number) != 0) {
-            week.awaited_ms = kUntilDecided;
+            // Under a bar without an end, an approval would open nothing, and may never come.
+            const Week approved = weeks.from(context.time.value);
+            week.awaited_ms =
+                approved.ends_ms == kUntilDecided ? approved.awaited_ms : kUntilDecided;
         }
         if (week.ends_ms < period.week.ends_ms ||
             (!period.earns() && week.awaited_ms > period.week.awaited_ms)) {
@@ -55,8 +60,12 @@ struct EditionJudge {
         }
     }
 
-    void consider_with_correction(const wire::EditionRecord& edition, OwedPeriod& period) const {
-        consider(edition.number(), period);
+    void consider_with_corrections(const wire::EditionRecord& edition, OwedPeriod& period) const {
+        std::uint32_t number = edition.number();
+        for (int step = 0; number != 0 && step <= kExaminedCorrectionsMax; ++step) {
+            consider(number, period);
+            number = find_edition(view, order.asset(), number)->replaced_by();
+        }
         consider(original_of(view, edition).latest(), period);
     }
 };
@@ -106,7 +115,7 @@ std::map<std::uint64_t, OwedPeriod> owed_periods(const ReadView& view, const Con
     // The calendar does not know an edition from before rules version 5, or one that has no record.
     const std::uint32_t number = std::max(holding_record(view, order.id())->edition(), 1U);
     if (const auto delivered = find_edition(view, order.asset(), number)) {
-        judge.consider_with_correction(
+        judge.consider_with_corrections(
             *delivered, periods[period_at(calendar, edition_moment(view, *delivered))]);
     }
     return periods;
