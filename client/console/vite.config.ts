@@ -1,7 +1,9 @@
 // Builds the console, or with `--mode offline` the single file verify.html beside it.
 import vue from '@vitejs/plugin-vue';
 import { defaultClientConditions, defineConfig } from 'vite';
+import { inspectorWorker } from './plugins/inspector-worker';
 import { oneFile } from './plugins/one-file';
+import { qrWithoutKanji } from './plugins/qr-without-kanji';
 import { vocabulary } from './plugins/vocabulary';
 import { zipInPage } from './plugins/zip-in-page';
 
@@ -9,8 +11,7 @@ export default defineConfig(({ mode }) => {
   const offline = mode === 'offline';
   return {
     base: '/console/',
-    plugins: [vue(), vocabulary(), zipInPage(), offline && oneFile()],
-    worker: { plugins: () => [vocabulary()] },
+    plugins: [vue(), vocabulary(), zipInPage(), inspectorWorker(), qrWithoutKanji(), offline && oneFile()],
     resolve: { conditions: ['sanquan-source', ...defaultClientConditions] },
     build: {
       outDir: process.env.SANQUAN_CONSOLE_DIR ?? 'dist',

@@ -1,4 +1,5 @@
 // An inspection's columns and findings, in words.
+import workerAddress from 'virtual:inspector-worker';
 import { count, t, visible } from '../../frame';
 import { KINDS, NOTES_COLUMN, WHOLE_FILE, type Column, type Inspection } from '../scan/inspection';
 
@@ -82,7 +83,7 @@ export function unreadText({ skipped_files: all = 0, unread_parts: names = [] }:
 }
 
 export function inspect(file: Blob, signal?: AbortSignal): Promise<Inspection> {
-  const worker = new Worker(new URL('../scan/worker.ts', import.meta.url));
+  const worker = new Worker(workerAddress, { type: 'module' });
   return new Promise<Inspection>((resolve, reject) => {
     const fail = () =>
       reject(new Error(t('未能检查该文件，请重新选择。', 'The file could not be inspected. Choose it again.')));
