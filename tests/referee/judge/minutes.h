@@ -47,11 +47,13 @@ struct Promise {
     int basis_points = 0;
     Fen least_price = 0;
     std::string franchise = {};  // the tender of the franchise that the holder had in that sector
+    bool counts_once = false;    // however many of the owners' sources a product has
 };
 
 struct Franchise {
     std::string sector;
     std::string platform;
+    Ms from = 0;
     Ms until = 0;
 };
 
@@ -63,6 +65,7 @@ struct Asset {
     Frequency frequency;
     std::map<std::string, int> owners;  // with their basis points
     Names former_owners;
+    Names entrusted;      // the operators of which the owners ask their share only once
     Names undeliverable;  // the sellers whose servers say so
     bool has_changed_hands = false;
     bool had_edition_stopped = false;

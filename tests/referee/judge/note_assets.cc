@@ -129,11 +129,13 @@ void enter_promise(Minutes& minutes, const Event& event) {
                    std::max(promise.least_price, lowest.least_price)};
     }
     for (const auto& [tender, franchise] : minutes.franchises) {
-        if (franchise.platform == grant.holder() && event.time < franchise.until &&
+        if (franchise.platform == grant.holder() && franchise.from <= event.time &&
+            event.time < franchise.until &&
             franchise.sector == minutes.assets[grant.asset()].sector) {
             promise.franchise = tender;
         }
     }
+    promise.counts_once = minutes.assets[grant.asset()].entrusted.contains(grant.holder());
     minutes.promises[event.receipt.subject] =
         grant.parent().empty() ? promise : minutes.promises[grant.parent()];
 }
@@ -156,21 +158,37 @@ void enter_holidays(Minutes& minutes, const wire::SetHolidays& year) {
     }
 }
 
+void enter_entrusting(Minutes& minutes, const wire::MakeStatement& statement) {
+    for (const auto& value : statement.values()) {
+        if ((statement.form() == "provision" && value.name() == "platform") ||
+            statement.form() == "single-share") {
+            const std::string code = statement.subject().substr(statement.subject().find('/') + 1);
+            minutes.assets[code].entrusted.insert(value.value());
+        }
+    }
+}
+
 // Beside a franchise that is not exclusive, anybody may operate. The players' proposals pass at once.
 void enter_franchises(Minutes& minutes, const Event& event) {
     const wire::Operation& operation = event.act.operation;
-    if (const auto& award = operation.award_tender();
-        minutes.origin(award.tender()).open_tender().exclusive()) {
-        minutes.franchises[award.tender()] = {minutes.origin(award.tender()).open_tender().sector(),
-                                              award.winner(),
-                                              read_date(fact_in(event.receipt, "until"), 0)};
+    const auto& award = operation.award_tender();
+    if (const auto& tender = minutes.origin(award.tender()).open_tender(); tender.exclusive()) {
+        const Ms until = read_date(fact_in(event.receipt, "until"), 0);
+        minutes.franchises[award.tender()] = {tender.sector(), award.winner(),
+                                              until - static_cast<Ms>(tender.franchise_term_ms()),
+                                              until};
     }
     const auto& ended = operation.has_revoke_role() ? operation.revoke_role()
                                                     : operation.submit_proposal().revoke_role();
     for (auto& [tender, franchise] : minutes.franchises) {
-        if (ended.role() == wire::PLATFORM_COMPANY && ended.sector() == franchise.sector &&
-            ended.organisation() == franchise.platform) {
+        if (ended.role() != wire::PLATFORM_COMPANY || ended.sector() != franchise.sector) {
+            continue;
+        }
+        if (ended.organisation() == franchise.platform) {
             franchise.until = std::min(franchise.until, event.time);
+        } else if (event.time < franchise.from) {  // the successor begins at once
+            franchise.until -= franchise.from - event.time;
+            franchise.from = event.time;
         }
     }
 }
@@ -250,6 +268,7 @@ void note_assets(Minutes& minutes, const Event& event) {
     const wire::Operation& operation = event.act.operation;
     auto& assets = minutes.assets;
     enter_franchises(minutes, event);
+    enter_entrusting(minutes, operation.make_statement());
     enter_bars(minutes, event);
     if (operation.has_register_asset()) {
         enter_asset(minutes, event, operation.register_asset());

@@ -62,15 +62,19 @@ void ask_shares(const Minutes& minutes, const Deal& deal, Findings& findings) {
         asset.sources.empty() && minutes.promises.contains(deal.terms->grant())) {
         expect(owners_ever(asset), minutes.promises.at(deal.terms->grant()).basis_points);
     }
-    // The shares of several sources with the same owners add up.
+    // The shares of several sources with the same owners add up. Of those that were asked once, the highest counts.
     std::map<Names, Fen> shares;
+    std::map<Names, Fen> once;
     for (const auto& [code, promise] : deal.promises) {
         if (code != deal.asset()) {
-            shares[owners_ever(minutes.assets.at(code))] += promise.basis_points;
+            const Names owners = owners_ever(minutes.assets.at(code));
+            shares[owners] += promise.counts_once ? 0 : promise.basis_points;
+            once[owners] =
+                std::max<Fen>(once[owners], promise.counts_once ? promise.basis_points : 0);
         }
     }
     for (const auto& [owners, basis_points] : shares) {
-        expect(owners, basis_points);
+        expect(owners, basis_points + once[owners]);
     }
 }
 
@@ -165,8 +169,16 @@ void ask_inspection(const Minutes& minutes, const Deal& deal, Findings& findings
     }
 }
 
-// What a platform was entrusted with stays on sale only as long as its franchise.
+// Only the platform sells during its franchise. What it was entrusted with stays on sale only as long as its franchise.
 void ask_franchises(const Minutes& minutes, const Deal& deal, Findings& findings) {
+    for (const auto& [tender, franchise] : minutes.franchises) {
+        if (franchise.sector == minutes.assets.at(deal.asset()).sector &&
+            franchise.from < deal.placed && deal.placed < franchise.until &&
+            franchise.platform != deal.seller && !deal.terms->grant().empty()) {
+            breach_value(findings, "franchise-invaded",
+                         title_of(deal) + " falls into the franchise of " + franchise.platform);
+        }
+    }
     for (const auto& [code, promise] : deal.promises) {
         const auto franchise = minutes.franchises.find(promise.franchise);
         if (franchise != minutes.franchises.end() && franchise->second.until <= deal.placed &&
