@@ -53,6 +53,9 @@ Verdict judge_access(const ReadView& view, const Context& now, const AccessQuest
     if (!question.is_sealed && terms->seal && terms->seal->key().empty()) {
         return refuse(Code::kOrderSealed);
     }
+    if (asks_as_operator(view, now, *terms)) {
+        return check_operated_file(view, now, *terms);
+    }
     const Verdict verdict = check_licensed_file(view, now, *terms, question.use);
     // Nobody is asked to spend a use on a file that would then be refused.
     const bool is_offered = verdict.passed() || verdict.refusal().code == Code::kAccessUseNeeded;

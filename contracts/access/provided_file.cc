@@ -17,14 +17,21 @@ Verdict check_provided_file(const ReadView& view, const Context& now, const std:
     if ((!provision || provision->way == ProvisionWay::kOpen) && !is_open_data(view, now, code)) {
         return refuse(approved_way(view, code) ? Code::kProvisionEnded : Code::kAccessNotOpen);
     }
-    // Whatever would stop an open file stops the other ways too.
     AccessQuestion question;
     question.asker =
         provision ? provision->provider : questions::terms_of_open_channel(view, code).seller;
     question.asset = code;
     question.edition = kNewestEdition;
     Access access;
-    SANQUAN_TRY_PASS(questions::judge_open_file(view, now, question, access));
+    if (provision && provision->way == ProvisionWay::kEntrusted) {
+        question.grant = provision->grant;
+        AccessTerms terms = *questions::terms_of_licence(view, now, question);
+        SANQUAN_TRY_PASS(questions::choose_edition(view, now, question.edition, terms));
+        SANQUAN_TRY_PASS(questions::check_operated_file(view, now, terms));
+    } else {
+        // Whatever would stop an open file stops the other free ways too.
+        SANQUAN_TRY_PASS(questions::judge_open_file(view, now, question, access));
+    }
     return service_for(view, now, question.asker, code) &&
                    !undeliverable_mark(view, now, question.asker, code)
                ? kPass
@@ -41,7 +48,8 @@ Code decide_provided_file(const ReadView& view, const BlockContext& block,
 
 std::optional<ProvisionWay> obtainable_way(const ReadView& view, const BlockContext& block,
                                            const std::string& code) {
-    if (decide_provided_file(view, block, code) != Code::kOk) {
+    if (is_entrusted(view, question_context(block), code) ||
+        decide_provided_file(view, block, code) != Code::kOk) {
         return std::nullopt;
     }
     return approved_way(view, code).value_or(ProvisionWay::kOpen);

@@ -40,6 +40,10 @@ Verdict require_servable(const ReadView& view, const Context& now, const AccessT
 Verdict check_licensed_file(const ReadView& view, const Context& now, const AccessTerms& terms,
                             const std::string& use);
 
+// operated_file.cc: May an operator download the data that it is to work on?
+bool asks_as_operator(const ReadView& view, const Context& now, const AccessTerms& terms);
+Verdict check_operated_file(const ReadView& view, const Context& now, AccessTerms& terms);
+
 // calls.cc: May a buyer make a call?
 Verdict check_calls(const ReadView& view, const Context& now, const AccessTerms& terms);
 

@@ -25,9 +25,10 @@ namespace sanquan::contracts {
 
 namespace {
 
-Verdict check_inputs_shape(const wire::AggregateAssets& operation) {
+Verdict check_inputs_shape(const wire::AggregateAssets& operation, const Context& context) {
     const int count = operation.inputs_size();
-    if (count < 2 || count > static_cast<int>(limits::kAggregationInputsMax)) {
+    const int least = context.has(Change::kProductsOfOneSource) ? 1 : 2;
+    if (count < least || count > static_cast<int>(limits::kAggregationInputsMax)) {
         return refuse(Code::kBadInputs, {fact("inputs", static_cast<std::uint64_t>(count))});
     }
     std::string_view previous;
@@ -147,12 +148,12 @@ Verdict check_lead_sector(const wire::AggregateAssets& operation) {
 
 }  // namespace
 
-Verdict AggregateAssetsContract::preflight(const Operation& operation, const Context& /*context*/) {
+Verdict AggregateAssetsContract::preflight(const Operation& operation, const Context& context) {
     SANQUAN_TRY_PASS(preflight_registration(operation.output()));
     if (operation.output().content().empty()) {
         return refuse(Code::kContentMissing, {fact("field", "output.content")});
     }
-    SANQUAN_TRY_PASS(check_inputs_shape(operation));
+    SANQUAN_TRY_PASS(check_inputs_shape(operation, context));
     SANQUAN_TRY_PASS(check_lead_sector(operation));
     return check_constraints(operation.constraints());
 }

@@ -169,7 +169,24 @@ bool desensitises(const wire::ProcessAsset& operation) {
     return false;
 }
 
-Verdict check_stage(const wire::ProcessAsset& operation, const wire::AssetRecord& asset) {
+// The owners correct what only their platform gets. The data stays as raw as it was.
+bool corrects_entrusted(const wire::ProcessAsset& operation, const Context& context,
+                        const ReadView& view) {
+    return operation.has_edition() && operation.grant().empty() && !desensitises(operation) &&
+           is_only_entrusted(view, context, operation.asset());
+}
+
+Verdict check_stage(const wire::ProcessAsset& operation, const wire::AssetRecord& asset,
+                    const Context& context, const ReadView& view) {
+    if (corrects_entrusted(operation, context, view)) {
+        return kPass;
+    }
+    // SECURITY: the raw editions of entrusted personal data would go on sale with the one that is desensitised.
+    if (context.has(Change::kEntrusting) && asset.source_class() == wire::PERSONAL_DATA &&
+        asset.stage() < wire::PROCESSED && edition_count(view, operation.asset()) > 1) {
+        return refuse(Code::kStillNotDesensitised, {fact("asset", operation.asset())},
+                      {fact("operation", "aggregate_assets")});
+    }
     if (asset.stage() < wire::PROCESSED) {  // what was traded is corrected and kept up to date, too
         SANQUAN_TRY_PASS(stage_follows(asset.stage(), wire::PROCESSED));
     }
@@ -209,7 +226,11 @@ std::vector<Fact> record_correction(const wire::ProcessAsset& operation, const C
     EditionLog log(overlay, context, operation.asset());
     wire::EditionNote note = operation.edition();
     note.set_replaces(log.present_content().number());
-    return edition_facts(log.add_processed(operation.steps().rbegin()->output(), note));
+    wire::EditionRecord edition = log.add_processed(operation.steps().rbegin()->output(), note);
+    if (corrects_entrusted(operation, context, overlay)) {
+        log.publish(edition);
+    }
+    return edition_facts(edition);
 }
 
 }  // namespace
@@ -237,7 +258,7 @@ Verdict ProcessAssetContract::check(const Preflighted<Operation>& stage, const R
     }
     SANQUAN_TRY_PASS(sources_granted(view, context, operation.asset()));
     const wire::AssetRecord asset = load_asset(view, operation.asset());
-    SANQUAN_TRY_PASS(check_stage(operation, asset));
+    SANQUAN_TRY_PASS(check_stage(operation, asset, context, view));
     SANQUAN_TRY_PASS(check_chain(operation, asset));
     SANQUAN_TRY_PASS(check_correction(operation, asset, view));
     SANQUAN_TRY_PASS(check_output_not_banned(operation, asset, context, view));
@@ -256,7 +277,9 @@ Outcome ProcessAssetContract::apply(const Checked<Operation>& stage, Overlay& ov
     inherit_verdicts(overlay, stage.context, operation.asset(), asset);
     asset.set_processings(asset.processings() + 1);
     asset.set_content(operation.steps(operation.steps_size() - 1).output());
-    asset.set_stage(std::max(asset.stage(), wire::PROCESSED));
+    if (!corrects_entrusted(operation, stage.context, overlay)) {
+        asset.set_stage(std::max(asset.stage(), wire::PROCESSED));
+    }
     asset.set_status(wire::ASSET_CHANGED);
     asset.set_desensitised(asset.desensitised() || desensitises(operation));
     reopen_reviews(asset, stage.context.time);

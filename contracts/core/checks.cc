@@ -82,7 +82,10 @@ bool holds_role(const ReadView& view, const Context& context, ByteView organisat
                (record->valid_until_ms() == 0 || context.time.value < record->valid_until_ms());
     };
     if (!scope.empty()) {
-        return is_in_force(peek<tables::Role>(view, organisation, keys::word(role), scope).get());
+        const auto record = peek<tables::Role>(view, organisation, keys::word(role), scope);
+        // A franchise can be awarded ahead of time.
+        return is_in_force(record.get()) &&
+               (role != wire::PLATFORM_COMPANY || record->granted_ms() <= context.time.value);
     }
     return ask_party(view, context, organisation,
                      [&](PartyRecords& party) { return is_in_force(party.role(role)); });

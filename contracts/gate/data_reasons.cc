@@ -8,6 +8,7 @@
 #include "contracts/core/records.h"
 #include "contracts/core/rules.h"
 #include "contracts/gate/reasons.h"
+#include "contracts/policy/provision.h"
 #include "contracts/policy/statements.h"
 #include "contracts/policy/trade_stops.h"
 #include "contracts/policy/withdrawn_content.h"
@@ -137,6 +138,10 @@ Verdict check_source_ended(const Question& question) {
 // An asset can be sold before it is prepared for the market.
 Verdict check_cleared(const Question& question) {
     const Giving& giving = question.giving;
+    if (giving.way == Way::kEdition &&
+        is_only_entrusted(question.view, question.context, giving.asset)) {
+        return kPass;
+    }
     SANQUAN_TRY_PASS(grading_reviewed(giving.asset, question.asset));
     SANQUAN_TRY_PASS(
         foreign_sectors_reviewed(question.view, question.context, giving.asset, question.asset));

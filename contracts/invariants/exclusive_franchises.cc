@@ -16,7 +16,8 @@ namespace sanquan::contracts {
 namespace {
 
 bool overlap(const wire::FranchiseRecord& a, const wire::FranchiseRecord& b) {
-    return a.valid_from_ms() < b.valid_until_ms() && b.valid_from_ms() < a.valid_until_ms();
+    return std::max(a.valid_from_ms(), b.valid_from_ms()) <
+           std::min(a.valid_until_ms(), b.valid_until_ms());
 }
 
 // The franchises of one sector, by when they begin.
@@ -32,6 +33,9 @@ MaybeFlaw find_overlap(OfSector& sector) {
     std::uint64_t all_until = 0;
     std::uint64_t exclusive_until = 0;
     for (const auto& [from, id, franchise] : sector.all) {
+        if (from == franchise.valid_until_ms()) {
+            continue;  // it was given up before it began
+        }
         if (from < (franchise.exclusive() ? all_until : exclusive_until)) {
             return Flaw{keys::franchise(id), "overlaps another of sector " + franchise.sector()};
         }
@@ -115,7 +119,7 @@ MaybeFlaw whole_exclusive_franchises(const WholeState& state) {
         [&](const Bytes& key, const Bytes& id, const wire::FranchiseRecord& franchise) {
             OfSector& sector = sectors[franchise.sector()];
             sector.all.emplace_back(franchise.valid_from_ms(), id, franchise);
-            // What has ended leaves the list when the next is awarded, which begins at that time.
+            // What has ended leaves the list when the next is awarded, which begins then or later.
             return listed.contains(id) || franchise.valid_until_ms() <= sector.newest_listed_from
                        ? std::nullopt
                        : MaybeFlaw(Flaw{key, "does not stand in its sector's list"});

@@ -64,6 +64,7 @@ constexpr auto kLaterForms = std::to_array<Named>({
     {"delivery-consent", kSell},
     {"hosting-consent", kSell},
     {"provision", kSell},
+    {"single-share", kSell},
 });
 
 // The words of ledger/model/actors.def for somebody who signs in its own affairs.

@@ -133,11 +133,22 @@ bool extends_role(const wire::GrantRole& grant, Authority authority, const ReadV
            (authority == Authority::kLeadingGroup || held->granted_by() == context.sender);
 }
 
+// The winner of a franchise that has not begun counts too.
+bool is_or_becomes_platform(const ReadView& view, const Context& context,
+                            const std::string& company, const std::string& sector) {
+    return holds_role(view, context, company, wire::PLATFORM_COMPANY, sector) ||
+           (!company.empty() &&
+            context.time.value <
+                or_blank(
+                    peek<tables::Role>(view, company, keys::word(wire::PLATFORM_COMPANY), sector))
+                    ->granted_ms());
+}
+
 Verdict check_compatible(const wire::GrantRole& grant, const ReadView& view,
                          const Context& context) {
     // It would certify and review what it sells.
     if (grant.role() == wire::SECTOR_AUTHORITY &&
-        holds_role(view, context, grant.organisation(), wire::PLATFORM_COMPANY, grant.sector())) {
+        is_or_becomes_platform(view, context, grant.organisation(), grant.sector())) {
         return refuse(Code::kRolesIncompatible, {fact("role", keys::word(wire::PLATFORM_COMPANY)),
                                                  fact("role", keys::word(grant.role()))});
     }
@@ -245,8 +256,7 @@ Verdict check_revocation(const wire::RevokeRole& revocation, Authority authority
                          const ReadView& view, const Context& context) {
     // This ends a franchise, and the door for offices decides who may do that.
     if (revocation.role() == wire::PLATFORM_COMPANY) {
-        return holds_role(view, context, revocation.organisation(), revocation.role(),
-                          revocation.sector())
+        return is_or_becomes_platform(view, context, revocation.organisation(), revocation.sector())
                    ? kPass
                    : refuse(Code::kRoleNotHeld, {fact("organisation", revocation.organisation()),
                                                  fact("role", keys::word(revocation.role())),

@@ -1,6 +1,7 @@
 #include "contracts/policy/provision.h"
 
 #include <algorithm>
+#include <array>
 #include <set>
 
 #include "contracts/core/checks.h"
@@ -9,11 +10,16 @@
 #include "contracts/core/rows.h"
 #include "contracts/odrl/odrl.h"
 #include "contracts/policy/actors.h"
+#include "contracts/policy/forms.h"
 #include "contracts/policy/statements.h"
 #include "contracts/rights/asset_records.h"
 #include "contracts/rights/asset_rules.h"
+#include "contracts/rights/grant_chain.h"
+#include "contracts/rights/single_share.h"
+#include "contracts/tenders/franchises.h"
 #include "ledger/codec/state_market.pb.h"
 #include "ledger/codec/state_party.pb.h"
+#include "ledger/model/asset_code.h"
 #include "ledger/model/right_keys.h"
 
 namespace sanquan::contracts {
@@ -42,6 +48,45 @@ bool is_confirmed_office(const ReadView& view, std::string_view id) {
 
 bool is_in_force(const std::optional<Provision>& provision, ProvisionWay way) {
     return provision && provision->in_force && provision->way == way;
+}
+
+void read_entrusting_terms(const wire::MakeStatement& terms, Provision& provision) {
+    provision.platform = statement_value(terms, "platform");
+    const std::uint64_t share = field_number(statement_value(terms, "share")).value_or(0);
+    provision.basis_points = share <= kBasisPointsWhole ? static_cast<std::uint32_t>(share) : 0;
+    provision.term_ms = field_number(statement_value(terms, "term")).value_or(0);
+    const std::string_view price = statement_value(terms, "minimum-price");
+    const std::size_t space = price.find(' ');
+    if (const auto amount = Amount::parse(price.substr(0, space)); amount && !amount->is_zero()) {
+        provision.price_min = make_money(price.substr(space + 1), *amount);
+    }
+}
+
+void find_entrusting_grants(const ReadView& view, const Context& context,
+                            const wire::StatementRecord& statement, Provision& provision) {
+    constexpr std::array kGrantedFields = {"share", "minimum-price", "term"};
+    provision.in_force = false;
+    provision.awaits_grant = true;
+    const auto held = or_blank(peek<tables::Right>(view, statement.asset(), provision.platform));
+    // BOUND: limits::kHolderGrantsMax
+    for (auto id = held->grants().rbegin(); id != held->grants().rend(); ++id) {
+        const auto basis = entrusting_behind(view, provision.platform, *id);
+        if (!basis || !peek_term(view, *id)->parent().empty()) {
+            continue;
+        }
+        if (chain_in_force(view, context, term_chain(view, *id)).passed()) {
+            provision.grant = *id;
+            provision.in_force = true;
+            provision.awaits_grant = std::ranges::any_of(kGrantedFields, [&](const char* field) {
+                return statement_value(basis->terms(), field) !=
+                       statement_value(statement.terms(), field);
+            });
+            return;
+        }
+        if (provision.former_grant.empty()) {
+            provision.former_grant = *id;
+        }
+    }
 }
 
 }  // namespace
@@ -74,6 +119,11 @@ std::optional<Provision> find_provision(const ReadView& view, const Context& con
         }
     }
     provision.offices.assign(offices.begin(), offices.end());
+    read_entrusting_terms(terms, provision);
+    if (way == ProvisionWay::kEntrusted && !provision.platform.empty()) {
+        find_entrusting_grants(view, context, *statement, provision);
+        return provision;
+    }
     const auto channel = or_blank(peek<tables::Channel>(view, code));
     if (provision.in_force && std::ranges::includes(channel->bodies(), offices)) {
         return provision;
@@ -91,6 +141,52 @@ std::optional<wire::StatementRecord> find_consent(const ReadView& view, const Co
                                                   std::string_view party) {
     return party.empty() ? std::nullopt
                          : owners_statement(view, context, {form, keys::asset(code), party});
+}
+
+bool is_entrusted(const ReadView& view, const Context& context, std::string_view code) {
+    const auto statement = owners_statement(view, context, {kProvisionForm, keys::asset(code)});
+    return statement &&
+           statement_value(statement->terms(), "way") == word_of(ProvisionWay::kEntrusted);
+}
+
+bool is_only_entrusted(const ReadView& view, const Context& context, std::string_view code) {
+    return context.has(Change::kEntrusting) && !exists<tables::Offers>(view, code) &&
+           is_entrusted(view, context, code) && peek_asset(view, code)->stage() < wire::TRADED;
+}
+
+std::optional<wire::StatementRecord> entrusting_behind(const ReadView& view,
+                                                       std::string_view holder,
+                                                       std::string_view grant) {
+    const std::string id = single_share_basis(view, holder, grant);
+    auto basis = id.empty() ? std::nullopt : find_statement(view, id);
+    if (basis && basis->terms().form() != kProvisionForm) {
+        basis.reset();
+    }
+    return basis;
+}
+
+wire::GrantRight entrusting_grant(const ReadView& view, const Context& context,
+                                  const std::string& code, const Provision& provision) {
+    wire::GrantRight grant;
+    grant.set_asset(code);
+    grant.set_holder(provision.platform);
+    grant.set_right(wire::OPERATION_MANAGEMENT);
+    for (const auto action :
+         {wire::AGGREGATE, wire::PROCESS, wire::LIST, wire::PRICE, wire::SUBLICENSE}) {
+        grant.add_actions(action);
+    }
+    const auto franchise = running_franchise_of(view, context, sector_of(code), provision.platform);
+    const std::uint64_t until = context.time.value + provision.term_ms;
+    grant.set_valid_from_ms(context.time.value);
+    grant.set_valid_until_ms(franchise ? std::min(until, franchise->record.valid_until_ms())
+                                       : until);
+    grant.set_owners_basis_points(provision.basis_points);
+    if (provision.price_min) {
+        *grant.mutable_price_min() = *provision.price_min;
+    }
+    // The owners have replaced the earlier terms by their statement.
+    grant.set_lowers_terms(!provision.grant.empty() || !provision.former_grant.empty());
+    return grant;
 }
 
 wire::SetChannel channel_for(const std::string& code, const Provision& provision) {

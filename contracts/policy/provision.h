@@ -1,4 +1,4 @@
-// Provision: owners give data away openly, on application or to named offices. From rules version 6 on. Pure.
+// Provision: owners give data away openly, on application or to named offices, or entrust it to a platform. From rules version 6 on. Pure.
 //
 //  1. The owners state the way, and an authority approves it by setting the channel. Data on application is in the share
 //     channel without bodies.
@@ -6,6 +6,7 @@
 //  3. A recipient needs the owners' consent besides their free licence. A body counts as having it if the owners signed
 //     the channel themselves, under version 6 or later.
 //  4. A statement counts only while its signer is an owner.
+//  5. Entrusted data stays in the trade channel, and needs no approval. That way is in force while the platform's grant is.
 #pragma once
 
 #include <cstdint>
@@ -33,16 +34,37 @@ struct Provision {
     bool in_force = false;
     bool awaits_authority = false;  // for the way, or for a further office
     std::string refusal = {};       // the authority's reason, if it has declined
+
+    // Only for entrusted data.
+    std::string platform = {};
+    std::uint32_t basis_points = 0;  // 0 if the statement has no valid share
+    std::uint64_t term_ms = 0;
+    std::optional<wire::Money> price_min = {};
+    std::string grant = {};         // the platform's newest that is in force
+    std::string former_grant = {};  // its newest that is not, if it is newer
+    bool awaits_grant = false;      // none is in force, or the terms have changed since
 };
 
 // The owners' standing statement.
 std::optional<Provision> find_provision(const ReadView& view, const Context& context,
                                         std::string_view code);
 
-// `form` is kHostingConsentForm or kDeliveryConsentForm.
+// `form` is kHostingConsentForm, kDeliveryConsentForm or kSingleShareForm.
 std::optional<wire::StatementRecord> find_consent(const ReadView& view, const Context& context,
                                                   std::string_view form, std::string_view code,
                                                   std::string_view party);
+
+// Whether the owners' standing statement entrusts the data, even if no grant is in force.
+bool is_entrusted(const ReadView& view, const Context& context, std::string_view code);
+// Whether, besides, the data itself was never offered or given away. Its owners then keep it current without the market's reviews.
+bool is_only_entrusted(const ReadView& view, const Context& context, std::string_view code);
+// The statement of provision under which the owners made this operating grant, or the one that it rests on.
+std::optional<wire::StatementRecord> entrusting_behind(const ReadView& view,
+                                                       std::string_view holder,
+                                                       std::string_view grant);
+// The operation by which the owners give the platform what their statement says. It ends with the platform's franchise at the latest.
+wire::GrantRight entrusting_grant(const ReadView& view, const Context& context,
+                                  const std::string& code, const Provision& provision);
 
 // The operation by which an authority approves.
 wire::SetChannel channel_for(const std::string& code, const Provision& provision);

@@ -8,8 +8,11 @@
 #include "contracts/core/records.h"
 #include "contracts/rights/asset_records.h"
 #include "contracts/rights/content_verdicts.h"
+#include "contracts/rights/grant_chain.h"
+#include "contracts/rights/sources.h"
 #include "contracts/rights/standing.h"
 #include "contracts/rights/trivial_content.h"
+#include "ledger/codec/state_party.pb.h"
 
 namespace sanquan::contracts {
 namespace {
@@ -81,6 +84,28 @@ ContentClaim claim_after_end(const ReadView& view, const Context& context, std::
     return claim;
 }
 
+// The same sources give the same bytes, so a product that ended with its franchise does not keep them from the successor.
+bool remakes_product(const ReadView& view, std::string_view code, const std::string& earlier) {
+    const auto former = peek<tables::Derivation>(view, earlier);
+    const auto remade = peek<tables::Derivation>(view, code);
+    if (!former || !remade) {
+        return false;
+    }
+    const auto sources = sources_of_asset(view, code);
+    const auto former_sources = sources_of_asset(view, earlier);
+    const auto is_kept = [&](const wire::AggregationInput& source) {
+        return std::ranges::count(sources, source.asset(), &wire::AggregationInput::asset) > 0 ||
+               peek_asset(view, source.asset())->derived();
+    };
+    const auto has_lost_franchise = [&](const wire::AggregationInput& source) {
+        const std::string id = peek_term(view, source.grant())->franchise();
+        return !id.empty() &&
+               peek_existing<tables::Franchise>(view, id)->valid_until_ms() <= remade->time_ms();
+    };
+    return std::ranges::all_of(former_sources, is_kept) &&
+           std::ranges::any_of(former_sources, has_lost_franchise);
+}
+
 ContentClaim claim_against(const ReadView& view, const Context& context, std::string_view code,
                            const wire::AssetRecord& asset, ByteView digest,
                            const ContentHolders& holders) {
@@ -93,8 +118,11 @@ ContentClaim claim_against(const ReadView& view, const Context& context, std::st
         if (shares_owners(view, asset, holder) && can_pass_on(view, context, holder)) {
             return {holder.asset(), own_title(view, code, asset, holder, digest)};
         }
-        if (claim.earlier.empty()) {
-            claim.earlier = holder.asset();
+        if (!claim.lacks_title()) {
+            const bool is_remade = context.has(Change::kFranchisesSucceed) && asset.derived() &&
+                                   remakes_product(view, code, holder.asset());
+            claim = {holder.asset(),
+                     is_remade ? wire::COPY_SUCCESSOR : wire::COPY_TITLE_UNSPECIFIED};
         }
     }
     return claim.earlier.empty() ? claim_after_end(view, context, code, asset, digest, holders)

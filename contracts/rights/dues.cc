@@ -5,6 +5,7 @@
 #include "contracts/core/explain.h"
 #include "contracts/core/rules.h"
 #include "contracts/rights/asset_rules.h"
+#include "contracts/rights/single_share.h"
 
 namespace sanquan::contracts {
 namespace {
@@ -13,15 +14,22 @@ namespace {
 struct Entitlement {
     const Stake* stake = nullptr;
     std::uint64_t stated = 0;
+    bool adds_up = false;  // some grant states its share for each source
     std::uint64_t by_default = 0;
     std::uint64_t pooled = 0;
     std::vector<const Stake*> with_pact;
 };
 
-std::map<std::string, Entitlement> entitlements_by_asset(const std::vector<Stake>& stakes,
+std::map<std::string, Entitlement> entitlements_by_asset(const ReadView& view,
+                                                         const Context& context,
+                                                         const std::vector<Stake>& stakes,
                                                          std::uint64_t pool) {
     const auto sharers = static_cast<std::uint64_t>(
         std::ranges::count_if(stakes, [](const Stake& stake) { return !stake.terms; }));
+    const auto is_single = [&](const Stake& stake) {
+        return stake.is_source && context.has(Change::kEntrusting) &&
+               !single_share_basis(view, stake.terms->holder(), stake.grant).empty();
+    };
     std::map<std::string, Entitlement> assets;
     for (const Stake& stake : stakes) {
         Entitlement& best = assets[stake.asset];
@@ -32,6 +40,7 @@ std::map<std::string, Entitlement> entitlements_by_asset(const std::vector<Stake
         if (stake.terms) {
             std::uint64_t& share = stake.terms->stated() ? best.stated : best.by_default;
             share = std::max<std::uint64_t>(share, stake.terms->owners_basis_points());
+            best.adds_up = best.adds_up || (stake.terms->stated() && !is_single(stake));
         } else {
             best.pooled = pool / std::max<std::uint64_t>(sharers, 1);
         }
@@ -112,12 +121,18 @@ Dues dues_of(const ReadView& view, const Context& context, const wire::AssetReco
     const std::uint64_t pool = parameter(view, context, Parameter::kOwnersShareMin);
     Dues dues;
     Dues defaults;
-    for (const auto& [code, best] : entitlements_by_asset(stakes, pool)) {
+    Dues singles;
+    for (const auto& [code, best] : entitlements_by_asset(view, context, stakes, pool)) {
         for (const wire::OwnershipShare& owner : best.stake->record->owners()) {
             const std::string& id = owner.organisation();
             const std::uint64_t owned = owner.basis_points();
-            const std::uint64_t stated = std::max(owned_part(best.stated, owned, rounded),
-                                                  part_of_pact(best, owner, rounded));
+            const std::uint64_t by_pact = part_of_pact(best, owner, rounded);
+            std::uint64_t stated = std::max(owned_part(best.stated, owned, rounded), by_pact);
+            // A majority cannot make an outvoted owner's part count only once.
+            if (!best.adds_up && by_pact == 0) {
+                stated -= std::min(stated, singles[id]);
+                singles[id] += stated;
+            }
             const std::uint64_t given_up =
                 std::max<std::uint64_t>(owned_part(best.by_default, owned, DuesRounded::kDown), 1);
             const bool is_outvoted =

@@ -1,7 +1,8 @@
 // What each owner is owed of a price: the share in its grant times its ownership, whatever else a
 // product contains. Listings, paid uses and sales of products all ask here. Pure.
 //
-// Stated shares add up. The default share counts once per owner, and whoever owns at least as much of
+// Stated shares add up, but of an owner's single shares (single_share.h) only the highest counts.
+// The default share counts once per owner, and whoever owns at least as much of
 // the product has traded it for that, unless it was outvoted there.
 // Grants of rules version 1 divide one default share among them.
 #pragma once

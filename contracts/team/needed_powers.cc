@@ -133,7 +133,11 @@ struct Side {
     // Processing prepares an asset for sale. After that stage, it publishes a correction.
     [[nodiscard]] Powers in(const wire::ProcessAsset& processing) const {
         const auto asset = peek<tables::Asset>(view, processing.asset());
-        return asset && asset->stage() >= wire::PROCESSED ? kPublish : kAll;
+        return asset && (asset->stage() >= wire::PROCESSED ||
+                         (processing.has_edition() &&
+                          has(rules_at(view, height), Change::kEntrusting)))
+                   ? kPublish
+                   : kAll;
     }
 
     // A side that signs a ruling concedes the case, and gives up its appeal.

@@ -1,6 +1,6 @@
 // AwardTender: the organiser picks one revealed bid; the winner becomes platform company of the
-// sector for the term.
-#include <algorithm>
+// sector for the term. The term begins once no running franchise is in its way.
+#include <string>
 
 #include "contracts/core/checks.h"
 #include "contracts/core/explain.h"
@@ -28,15 +28,10 @@ void list_franchise(ByteView sector_code, const std::string& id, const Context& 
     store(overlay, key, sector);
 }
 
-// The role lasts as long as the longest franchise of the sector that it follows from.
-void extend_role(const wire::FranchiseRecord& franchise, const std::string& id,
-                 const Context& context, Overlay& overlay) {
-    const Bytes key = keys::role(franchise.platform(), wire::PLATFORM_COMPANY, franchise.sector());
-    auto role = load<wire::RoleRecord>(overlay, key).value_or(wire::RoleRecord());
-    role.set_granted_by(id);
-    role.set_granted_ms(context.time.value);
-    role.set_valid_until_ms(std::max(role.valid_until_ms(), franchise.valid_until_ms()));
-    store(overlay, key, role);
+Verdict refuse_overlap(const Franchise& other) {
+    return refuse(Code::kFranchiseOverlap,
+                  {fact("franchise", other.id), fact("platform", other.record.platform()),
+                   fact("until", TimeMs{other.record.valid_until_ms()})});
 }
 
 }  // namespace
@@ -73,13 +68,14 @@ Verdict AwardTenderContract::check(const Preflighted<Operation>& preflighted,
                    tender->terms().sector())) {
         return refuse(Code::kOrganiserCannotBid, {fact("sector", tender->terms().sector())});
     }
+    if (const auto next = next_franchise(view, context, tender->terms().sector())) {
+        return refuse_overlap(*next);
+    }
     const auto franchises = running_franchises(view, context, tender->terms().sector());
     for (const Franchise& running : franchises) {
-        if (running.record.exclusive() || tender->terms().exclusive()) {
-            return refuse(
-                Code::kFranchiseOverlap,
-                {fact("franchise", running.id), fact("platform", running.record.platform()),
-                 fact("until", TimeMs{running.record.valid_until_ms()})});
+        if (!context.has(Change::kFranchisesSucceed) &&
+            (running.record.exclusive() || tender->terms().exclusive())) {
+            return refuse_overlap(running);
         }
     }
     if (franchises.size() >= kFranchisesPerSectorMax) {
@@ -93,24 +89,26 @@ Outcome AwardTenderContract::apply(const Checked<Operation>& checked, Overlay& o
     const Bytes tender_key = keys::tender(operation.tender());
     auto tender = load_existing<wire::TenderRecord>(overlay, tender_key);
     const std::string id = make_id("F", context);
-    wire::FranchiseRecord franchise;
+    Franchise awarded{id, {}};
+    wire::FranchiseRecord& franchise = awarded.record;
     franchise.set_sector(tender.terms().sector());
     franchise.set_platform(operation.winner());
     franchise.set_tender(operation.tender());
     franchise.set_exclusive(tender.terms().exclusive());
-    franchise.set_valid_from_ms(context.time.value);
-    franchise.set_valid_until_ms(context.time.value + tender.terms().franchise_term_ms());
-    store(overlay, keys::franchise(id), franchise);
+    schedule_franchise(overlay, context, awarded, tender.terms().franchise_term_ms());
     list_franchise(tender.terms().sector(), id, context, overlay);
-    extend_role(franchise, id, context, overlay);
     tender.set_status(wire::TENDER_AWARDED);
     tender.set_winner(operation.winner());
     tender.set_franchise(id);
     tender.set_reason(operation.reason());
     store(overlay, tender_key, tender);
-    return {id,
-            {fact("tender", operation.tender()), fact("platform", operation.winner()),
-             fact("until", TimeMs{franchise.valid_until_ms()})}};
+    Outcome outcome{id,
+                    {fact("tender", operation.tender()), fact("platform", operation.winner()),
+                     fact("until", TimeMs{franchise.valid_until_ms()})}};
+    if (context.time.value < franchise.valid_from_ms()) {
+        outcome.facts.push_back(fact("from", TimeMs{franchise.valid_from_ms()}));
+    }
+    return outcome;
 }
 
 }  // namespace sanquan::contracts

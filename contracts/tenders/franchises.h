@@ -2,8 +2,10 @@
 // awarded tenders.
 #pragma once
 
+#include <cstdint>
 #include <optional>
 #include <string>
+#include <vector>
 
 #include "contracts/core/contract.h"
 #include "ledger/codec/state_party.pb.h"
@@ -26,5 +28,13 @@ std::optional<Franchise> running_franchise_of(const ReadView& view, const Contex
 // The running exclusive franchise of `sector`, if there is one.
 std::optional<Franchise> exclusive_franchise(const ReadView& view, const Context& context,
                                              ByteView sector);
+
+// The franchise that was awarded ahead of time and has not begun. A sector has at most one.
+std::optional<Franchise> next_franchise(const ReadView& view, const Context& context,
+                                        ByteView sector);
+
+// Stores the franchise with the earliest term of this length that the running ones allow, and gives its platform the role.
+void schedule_franchise(Overlay& overlay, const Context& context, Franchise& franchise,
+                        std::uint64_t term_ms);
 
 }  // namespace sanquan::contracts

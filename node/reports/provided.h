@@ -19,7 +19,8 @@ std::optional<contracts::Provision> provision_of(const ReadView& view,
 
 // Whether visitors may know of the dataset.
 inline bool is_in_shop(const contracts::Provision& provision) {
-    return provision.in_force && provision.way != ProvisionWay::kShared;
+    return provision.in_force &&
+           (provision.way == ProvisionWay::kOpen || provision.way == ProvisionWay::kApplication);
 }
 
 // A series' period or "irregular"; otherwise "once".

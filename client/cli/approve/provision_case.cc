@@ -65,6 +65,8 @@ std::string provision_way_text(const Context& context, const StatedProvision& pr
                                "无条件开放，无需账号即可下载");
         case ProvisionWay::kApplication:
             return context.say("on application to the owner", "有条件开放，由提供方审核申请");
+        case ProvisionWay::kEntrusted:
+            return context.say("entrusted to a platform", "授权运营");
         case ProvisionWay::kShared:
             break;
     }

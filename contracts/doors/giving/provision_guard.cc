@@ -7,12 +7,16 @@
 #include <utility>
 
 #include "contracts/core/rows.h"
+#include "contracts/core/rules.h"
 #include "contracts/policy/actors.h"
 #include "contracts/policy/provision.h"
 #include "contracts/policy/statement_index.h"
 #include "contracts/policy/statements.h"
 #include "contracts/rights/asset_records.h"
 #include "contracts/rights/asset_rules.h"
+#include "contracts/rights/channels.h"
+#include "contracts/rights/single_share.h"
+#include "contracts/tenders/franchises.h"
 #include "ledger/codec/state_market.pb.h"
 
 namespace sanquan::contracts::giving_door {
@@ -47,6 +51,9 @@ void end_dropped_consents(Passage& passage, const std::string& code, const Provi
         channel && earlier.statement.empty() && approved_way(before, code)) {
         earlier.offices.assign(channel->bodies().begin(), channel->bodies().end());
     }
+    if (earlier.platform != provision.platform) {
+        earlier.offices.push_back(earlier.platform);
+    }
     for (const std::string& office : earlier.offices) {
         auto consent =
             find_consent(passage.overlay, passage.context, kDeliveryConsentForm, code, office);
@@ -57,13 +64,47 @@ void end_dropped_consents(Passage& passage, const std::string& code, const Provi
     }
 }
 
+// The grant follows days later, so what would refuse it is said now.
+Verdict guard_entrusting(const Passage& passage, const wire::StatementRecord& statement,
+                         const Provision& provision) {
+    const ReadView& view = passage.overlay;
+    const Context& context = passage.context;
+    if (provision.way != ProvisionWay::kEntrusted) {
+        for (const char* field : {"platform", "share", "minimum-price", "term"}) {
+            if (!statement_value(statement.terms(), field).empty()) {
+                return refuse_field(statement, field, "none");
+            }
+        }
+        return kPass;
+    }
+    if (provision.platform.empty() || provision.platform == provision.provider) {
+        return refuse_field(statement, "platform", "another organisation");
+    }
+    if (provision.basis_points == 0) {
+        return refuse_field(statement, "share", "1 to 10000");
+    }
+    if (provision.term_ms == 0 ||
+        provision.term_ms > parameter(view, context, Parameter::kGrantTermMsMax)) {
+        return refuse(Code::kGrantTermInvalid, {},
+                      {parameter_fact(view, context, Parameter::kGrantTermMsMax)});
+    }
+    if (const auto franchise = exclusive_franchise(view, context, statement.sector());
+        franchise && franchise->record.platform() != provision.platform) {
+        return refuse(Code::kFranchiseRequired,
+                      {fact("holder", provision.platform), fact("franchise", franchise->id)},
+                      {fact("holder", franchise->record.platform())});
+    }
+    return require_channel_allows(view, context, statement.asset(), Consideration::kMoney);
+}
+
 Verdict guard_provision(Passage& passage, const wire::StatementRecord& statement) {
     SANQUAN_TRY_PASS(speak_for_owners(passage, statement));
     const std::string& code = statement.asset();
     const auto provision = find_provision(passage.overlay, passage.context, code);
     if (!provision) {
-        return refuse_field(statement, "way", "open, application, shared");
+        return refuse_field(statement, "way", "open, application, shared, entrusted");
     }
+    SANQUAN_TRY_PASS(guard_entrusting(passage, statement, *provision));
     if (provision->way != ProvisionWay::kShared && !provision->offices.empty()) {
         return refuse_field(statement, "office", "none");
     }
@@ -127,6 +168,7 @@ constexpr auto kFormGuards = std::to_array<FormGuard>({
     {kProvisionForm, guard_provision},
     {kHostingConsentForm, speak_for_owners},
     {kDeliveryConsentForm, speak_for_owners},
+    {kSingleShareForm, speak_for_owners},
     {kDataApplicationForm, guard_data_application},
     {kApplicationAnswerForm, guard_application_answer},
 });
@@ -165,6 +207,33 @@ Verdict guard_shared_licence(Passage& passage, const Written<wire::GrantRecord>&
                   {fact("first", "set_channel")});
 }
 
+// The statement by which the owners ask their share in this grant only once, or empty.
+std::string ask_for_single_share(const ReadView& view, const Context& context,
+                                 const wire::GrantRecord& grant) {
+    if (!grant.parent().empty()) {
+        return single_share_basis(view, grant.grantor(), grant.parent());
+    }
+    if (const auto provision = find_provision(view, context, grant.asset());
+        provision && provision->platform == grant.holder()) {
+        return provision->statement;
+    }
+    const auto statement =
+        find_consent(view, context, kSingleShareForm, grant.asset(), grant.holder());
+    return statement ? statement->id() : std::string();
+}
+
+Verdict note_single_share(Passage& passage, const Written<wire::GrantRecord>& written) {
+    if (written.before || !written.after || written.after->right() != wire::OPERATION_MANAGEMENT) {
+        return kPass;
+    }
+    const std::string statement =
+        ask_for_single_share(passage.overlay, passage.context, *written.after);
+    if (!statement.empty()) {
+        mark_single_share(passage.overlay, written.after->holder(), written.id, statement);
+    }
+    return kPass;
+}
+
 // A recipient has no order to cite in record_application, so its first recorded use is the last stage.
 Verdict note_first_use(Passage& passage, const Written<wire::UsageRecord>& usage) {
     Overlay& overlay = passage.overlay;
@@ -187,6 +256,7 @@ Verdict guard_provisions(Passage& passage) {
     }
     SANQUAN_TRY_PASS(passage.each<tables::Statement>(guard_by_form));
     SANQUAN_TRY_PASS(passage.each<tables::Grant>(guard_shared_licence));
+    SANQUAN_TRY_PASS(passage.each<tables::Grant>(note_single_share));
     return passage.each<tables::Use>(note_first_use);
 }
 

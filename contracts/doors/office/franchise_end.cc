@@ -46,6 +46,23 @@ Verdict find_authority(const Passage& passage, std::string_view company, std::st
     return kPass;
 }
 
+// The successor need not wait for a franchise that has ended. A company that leaves also gives up the one that it has won.
+void settle_next_franchise(Passage& passage, Franchise next, std::string_view company,
+                           wire::FranchiseEndRecord end) {
+    wire::FranchiseRecord& record = next.record;
+    if (record.platform() != company) {
+        schedule_franchise(passage.overlay, passage.context, next,
+                           record.valid_until_ms() - record.valid_from_ms());
+        return;
+    }
+    end.set_awarded_until_ms(record.valid_until_ms());
+    record.set_valid_from_ms(passage.context.time.value);
+    record.set_valid_until_ms(passage.context.time.value);
+    store(passage.overlay, keys::franchise(next.id), record);
+    store(passage.overlay, keys::franchise_end(next.id), end);
+    passage.outcome.facts.push_back(fact("franchise_ended", next.id));
+}
+
 }  // namespace
 
 Verdict end_franchises(Passage& passage, std::string_view company, std::string_view sector) {
@@ -56,12 +73,15 @@ Verdict end_franchises(Passage& passage, std::string_view company, std::string_v
             continue;
         }
         end.set_awarded_until_ms(franchise.valid_until_ms());
-        // No term is empty, so franchises keep their order in time.
+        // No term that began is empty, so franchises keep their order in time.
         franchise.set_valid_until_ms(
             std::max(passage.context.time.value, franchise.valid_from_ms() + 1));
         store(passage.overlay, keys::franchise(id), franchise);
         store(passage.overlay, keys::franchise_end(id), end);
         passage.outcome.facts.push_back(fact("franchise_ended", id));
+    }
+    if (const auto next = next_franchise(passage.overlay, passage.context, sector)) {
+        settle_next_franchise(passage, *next, company, end);
     }
     return kPass;
 }

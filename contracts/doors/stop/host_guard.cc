@@ -34,7 +34,9 @@ Verdict clock_host(Passage& passage, const Written<Record>& written) {
     if (before && before->valid_until_ms() != 0 && before->valid_until_ms() < now.value) {
         note_past_stops(passage.overlay, subject, {{before->valid_until_ms(), now.value}});
     }
-    note_stop(passage.overlay, subject, now, after ? 0 : kUntilDecided);
+    // A former platform that wins a franchise ahead of time hosts again only when that begins.
+    const auto resumes = after ? after->granted_ms() : kUntilDecided;
+    note_stop(passage.overlay, subject, now, resumes > now.value ? resumes : 0);
     return kPass;
 }
 

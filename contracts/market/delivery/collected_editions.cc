@@ -11,6 +11,7 @@
 #include "contracts/core/explain.h"
 #include "contracts/gate/gate.h"
 #include "contracts/policy/dates.h"
+#include "contracts/policy/provision.h"
 #include "contracts/rights/asset_records.h"
 #include "contracts/rights/calendar.h"
 #include "contracts/rights/editions.h"
@@ -84,7 +85,9 @@ Verdict check_collected_edition(const ReadView& view, const Context& context,
     const std::string& code = batch.asset();
     if (batch.has_edition()) {
         SANQUAN_TRY_PASS(require_publisher(view, context, code));
-        SANQUAN_TRY_PASS(require_approved_series(view, context, code));
+        if (!is_only_entrusted(view, context, code) || !is_live_data(view, code)) {
+            SANQUAN_TRY_PASS(require_approved_series(view, context, code));
+        }
         if (batch.edition().replaces() != 0) {
             SANQUAN_TRY_PASS(require_edition(view, code, batch.edition().replaces()));
         }

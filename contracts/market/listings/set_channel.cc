@@ -39,7 +39,8 @@ Verdict require_channel_authority(const ReadView& view, const Context& context,
 std::optional<Provision> provision_behind(const wire::SetChannel& operation, const Context& context,
                                           const ReadView& view) {
     auto provision = find_provision(view, context, operation.asset());
-    if (provision && (channel_for(operation.asset(), *provision).channel() != operation.channel() ||
+    if (provision && (provision->way == ProvisionWay::kEntrusted ||
+                      channel_for(operation.asset(), *provision).channel() != operation.channel() ||
                       !std::ranges::is_permutation(provision->offices, operation.bodies()))) {
         provision.reset();
     }
@@ -62,6 +63,9 @@ Verdict require_owners_agree(const wire::SetChannel& operation, const Context& c
 void record_provision(const wire::SetChannel& operation, const Context& context, Overlay& overlay) {
     const std::string& code = operation.asset();
     const auto provision = provision_behind(operation, context, overlay);
+    if (operation.channel() == wire::CHANNEL_TRADE && is_entrusted(overlay, context, code)) {
+        return;
+    }
     // SECURITY: otherwise the authority alone could return to a channel that the owners have left.
     if (const auto stated = find_provision(overlay, context, code); stated && !provision) {
         end_statement(overlay, context, *find_statement(overlay, stated->statement), "set_channel");

@@ -159,7 +159,8 @@ bool has_role(const StateSnapshot& state, const std::string& organisation, wire:
         return false;
     }
     const auto record = decode<wire::RoleRecord>(*bytes, limits::kStateValueBytesMax);
-    return record && (record->valid_until_ms() == 0 || record->valid_until_ms() > state.time.value);
+    return record && (role != wire::PLATFORM_COMPANY || record->granted_ms() <= state.time.value) &&
+           (record->valid_until_ms() == 0 || record->valid_until_ms() > state.time.value);
 }
 
 bool names(const google::protobuf::Message& message, const std::string& organisation) {

@@ -60,9 +60,11 @@ def public_tender(walk):
 
 @row(6, "5.1", "sector authority; platform company")
 def exclusive_franchise(walk):
-    """A sector has one exclusive franchise at a time. Only its holder operates there, and only until the term ends."""
+    """A sector has one exclusive franchise at a time. Only its holder operates there, and only until the term ends.
+    One successor can be chosen ahead of time."""
     sector, platform, rival = walk.sector(), walk.member("platform"), walk.member("rival")
     walk.franchise(sector, platform)
+    walk.do(SA, "award_tender", **walk.tender(sector, rival))
     walk.refused("FRANCHISE_OVERLAP", SA, "award_tender", **walk.tender(sector, rival))
     shop = Shop(walk, seller=platform, sector=sector)
     walk.refused("FRANCHISE_REQUIRED", shop.owner, "grant_right", **right(shop.asset, rival, "LIST"))
