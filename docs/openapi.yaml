@@ -763,6 +763,7 @@ paths:
       parameters:
         - {$ref: "#/components/parameters/AssetCode"}
         - {name: seller, in: query, description: "default: who lists or operates it, or else an owner", schema: {type: string}}
+        - {name: provider, in: query, description: "who desensitises a product; default: the one that was asked last", schema: {type: string}}
         - {name: price, in: query, description: "minor units and currency, such as 50000:CNY", schema: {type: string}}
         - {name: way, in: query, description: "Shows the steps to this provision instead of a sale, until the owners have stated one", schema: {type: string, enum: [open, application, shared]}}
         - {name: term_ms, in: query, description: "of a licence", schema: {type: integer, format: int64, minimum: 0}}
@@ -774,6 +775,32 @@ paths:
           content:
             application/json:
               schema: {$ref: "#/components/schemas/AssetSteps"}
+        "400": {$ref: "#/components/responses/Problem"}
+        "401": {$ref: "#/components/responses/Problem"}
+        "404": {$ref: "#/components/responses/Problem"}
+        "429": {$ref: "#/components/responses/Problem"}
+  /v1/products/preview:
+    get:
+      operationId: previewProduct
+      tags: [assets]
+      summary: The shares and the steps of a product that the caller has not registered yet
+      description: The node rehearses the registration and the sale, with the caller as sole owner and seller. Commands say PRODUCT for the code.
+      parameters:
+        - {name: from, in: query, required: true, description: "the codes of 1 to 16 sources, separated by commas", schema: {type: string}}
+        - {name: sector, in: query, description: "default: that of the first source", schema: {type: string}}
+        - {name: level, in: query, description: "such as IMPORTANT; at least that of the sources", schema: {type: string}}
+        - {name: source, in: query, description: "such as PUBLIC_DATA; default: the strictest among the sources", schema: {type: string}}
+        - {name: provider, in: query, description: "who desensitises it", schema: {type: string}}
+        - {name: price, in: query, description: "minor units and currency, such as 50000:CNY", schema: {type: string}}
+        - {name: term_ms, in: query, description: "of a licence", schema: {type: integer, format: int64, minimum: 0}}
+        - {name: purpose, in: query, description: "separated by commas", schema: {type: string}}
+        - {name: exchange, in: query, schema: {type: string}}
+      responses:
+        "200":
+          description: Nothing was changed. A registration that would be refused gives one blocked step.
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/ProductPreview"}
         "400": {$ref: "#/components/responses/Problem"}
         "401": {$ref: "#/components/responses/Problem"}
         "404": {$ref: "#/components/responses/Problem"}
@@ -3474,6 +3501,21 @@ components:
         value: {type: string}
         zh: {type: string, description: "The name in Chinese, in a refusal"}
         money: {$ref: "#/components/schemas/Money", description: "The value once more, if it is an amount in a known currency"}
+    ProductPreview:
+      type: object
+      required: [sector, level, access, source_class, inputs, first, dues, steps, stamp]
+      properties:
+        sector: {type: string}
+        level: {$ref: "#/components/schemas/Level"}
+        access: {$ref: "#/components/schemas/AccessLevel"}
+        source_class: {$ref: "#/components/schemas/SourceClass"}
+        inputs: {type: array, items: {$ref: "#/components/schemas/AggregationInput"}, description: "for aggregate_assets"}
+        first: {type: array, items: {$ref: "#/components/schemas/Operation"}, description: "to sign before aggregate_assets"}
+        dues: {type: object, additionalProperties: {type: integer}, description: "basis points of the sources' owners"}
+        minimum_price: {$ref: "#/components/schemas/Money"}
+        grant_until_ms: {$ref: "#/components/schemas/Number64", description: "every licence must end by then"}
+        steps: {type: array, items: {$ref: "#/components/schemas/SaleStep"}, description: "those after the registration, without operations"}
+        stamp: {$ref: "#/components/schemas/Stamp"}
     SaleStep:
       type: object
       required: [step, state, title, sentence, role, who, by]
@@ -3515,6 +3557,18 @@ components:
         asset: {$ref: "#/components/schemas/AssetRecord"}
         steps: {type: array, items: {$ref: "#/components/schemas/SaleStep"}}
         seller: {type: string}
+        desensitising:
+          title: DesensitisingRequest
+          type: object
+          description: The newest request to a provider, until the product has been processed
+          required: [draft, number, provider, status, reason, terms]
+          properties:
+            draft: {type: string}
+            number: {type: integer}
+            provider: {type: string}
+            status: {type: string, description: "open, refused or expired"}
+            reason: {type: string, description: "of a refusal"}
+            terms: {$ref: "#/components/schemas/SubmitDraft"}
         on_sale: {type: boolean, description: "a listing can be ordered now"}
         provision:
           type: object

@@ -90,7 +90,7 @@ struct AssetCase {
         const bool is_desk =
             agenda.is_paged() || (agenda.has_holdings() && !agenda.party_in_question().empty());
         return asset.stage() >= wire::PROCESSED ||
-               (is_desk && steps::has_reviewable_content(asset) &&
+               (is_desk && steps::has_reviewable_content(agenda.state, code, asset) &&
                 contracts::no_negative_review(code, asset).passed());
     }
 

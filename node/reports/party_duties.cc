@@ -13,12 +13,14 @@
 #include "contracts/team/commitment_kinds.h"
 #include "contracts/tenders/tender.h"
 #include "ledger/crypto/digest.h"
+#include "ledger/model/asset_code.h"
 #include "ledger/model/role_key.h"
 #include "ledger/model/state_keys.h"
 #include "ledger/model/team_keys.h"
 #include "node/reports/agenda.h"
 #include "node/reports/commitments.h"
 #include "node/reports/proposal_words.h"
+#include "node/reports/steps/desensitising_steps.h"
 
 namespace sanquan::reports {
 namespace {
@@ -80,6 +82,24 @@ Status add_ended_commitments(Agenda& agenda, const std::string& party) {
     return {};
 }
 
+// Returns whether the draft is a request to a desensitising provider, which gets its task once it can sign.
+bool add_providers_task(Agenda& agenda, const std::string& id, const wire::SubmitDraft& terms) {
+    const std::string& code = terms.operations(0).process_asset().asset();
+    const auto asset = parse_asset_code(code)
+                           ? contracts::peek<wire::AssetRecord>(agenda.state, keys::asset(code))
+                           : nullptr;
+    const auto request =
+        asset ? steps::find_desensitising(agenda.state, code, *asset) : std::nullopt;
+    if (!request || request->draft != id) {
+        return false;
+    }
+    if (!steps::providers_steps(agenda.state, agenda.source.context, *request).empty()) {
+        agenda.add(Duty::kDesensitise, request->provider(),
+                   {keys::draft(id), code, code, terms.expires_ms()});
+    }
+    return true;
+}
+
 void add_draft(Agenda& agenda, const std::string& id, const wire::DraftRecord& draft) {
     if (draft.status() != wire::DRAFT_OPEN) {
         return;
@@ -88,6 +108,9 @@ void add_draft(Agenda& agenda, const std::string& id, const wire::DraftRecord& d
     if (agenda.now_ms >= terms.expires_ms() ||
         any_has_new_keys(agenda.state, terms.signers(), draft.submitted_ms()) ||
         contracts::has_new_keys(agenda.state, draft.submitter(), draft.submitted_ms())) {
+        return;
+    }
+    if (add_providers_task(agenda, id, terms)) {
         return;
     }
     add_recovery_warnings(agenda, id, draft, terms);

@@ -199,7 +199,7 @@ def read_everything(api, market):
             f"/v1/assets/{asset}/editions?newest=true&order={market.order}", f"/v1/assets/{asset}/customers", "/v1/holdings",
             f"/v1/assets/{asset}/inspections",
             f"/v1/assets/{asset}/sale", f"/v1/assets/{asset}/steps", f"/v1/assets/{asset}/steps?seller={SELLER}&price=100:CNY",
-            "/v1/steps", "/v1/steps?part=seller",
+            "/v1/steps", "/v1/steps?part=seller", f"/v1/products/preview?from={asset}",
             "/v1/assets?q=&facets=true", "/v1/catalogue", "/v1/catalogue?format=dcat-us", "/v1/catalogue/entries",
             f"/v1/assets/{asset}/provision", f"/v1/assets/{asset}/holders", "/v1/provisions", "/v1/applications",
             "/v1/shop?way=all", "/v1/catalogue?format=dcat-ap", f"/v1/open/{asset}",

@@ -44,7 +44,7 @@ echo flows > flows.csv
 product() { sanquan sell flows.csv --from "$b" --price "${price:-100.00}:CNY" --term "${term:-30d}" --as platform-company "$@"; }
 refuses 'no grant in force' product --from "$a"
 entrust "$a" 2500; entrust "$b" 1500; entrust "$c" 9000
-refuses 'two different sources' product --from "$b"
+says 'paid to.*Lake Weather.* 15.00%' product --from "$b" --dry-run
 refuses 'add up to 10500' product --from "$c"
 price=9.00 refuses 'at least CNY 10.00' product --from "$a"
 term=200d refuses 'ends before' product --from "$a"

@@ -224,7 +224,7 @@ def raw_public_data(market: Market) -> None:
     asset = market.sell(path, *TERMS, "--source", "public", code=3)["asset"]
     market.decide("secrecy-authority", "sector-authority")
     market.refused("ACCESS_RAW_PUBLIC_DATA", "sanquan provide", path)
-    market.refused("ACCESS_RAW_PUBLIC_DATA", "process_asset", path, "--wait")
+    market.refused("ACCESS_RAW_PUBLIC_DATA", f"--from {asset}", path, "--wait")
     way = market.way(asset)
     expect(f"it is ready for either way out, and not listed: {way}", states(way)["offer"] == "ready" and "listing" not in way)
 

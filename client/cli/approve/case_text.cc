@@ -145,7 +145,7 @@ void add_inspection_lines(const Context& context, const OfficeCase& one, Labelle
     wire::Text counted;
     counted.set_en(trade::inspections_text(context, one.inspections));
     add_both_texts(lines, "inspection", "数据检查", counted);
-    if (!one.inspections.office) {
+    if (!one.inspections.office && !one.work) {
         lines.add("to check it", "自行核验",
                   one.is_edition() ? fmt::format("sanquan inspect {0} --edition {1}", one.code,
                                                  one.edition.number())
@@ -260,6 +260,10 @@ std::string approval_text(const Context& context, const OfficeCase& one, TimeMs 
             }
         }
     }
+    if (one.is_providers()) {
+        acts.emplace_back(context.say("confirm that you desensitised this product in this way",
+                                      "确认本机构已按上述方式对该产品脱敏"));
+    }
     if (one.needs_channel) {
         acts.emplace_back(
             context.say("let the data be provided in this way", "同意按该方式提供数据"));
@@ -366,6 +370,9 @@ std::string case_lines(const Context& context, const OfficeCase& one, TimeMs unt
         add_listing_lines(context, one.listing, lines);
         lines.add("plan", "套餐", plan_text(context, one.plan));
         lines.add("replaces", "取代", replaced_listing_text(context, one));
+    }
+    if (one.work) {
+        add_providers_work_lines(context, *one.work, lines);
     }
     if (one.checks) {
         add_check_lines(context, *one.checks, lines);

@@ -116,10 +116,12 @@ Status check_answer_fits(const Context& context, const OfficeCase& one,
         problem = context.say("a listing has no level of its own", "挂牌没有单独的级别");
     } else if (regrades && one.application) {
         problem = context.say("an application has no level", "申请没有级别");
+    } else if (regrades && one.is_providers()) {
+        problem = context.say("a provider sets no level", "第三方机构不能定级");
     } else if (regrades && one.is_edition()) {
         problem = context.say("an edition has no level of its own", "版次没有单独的级别");
     } else if (refuses && one.subject == one.code && !is_open_registration(one) &&
-               one.reviews.empty() && !one.needs_channel) {
+               one.reviews.empty() && !one.needs_channel && !one.is_providers()) {
         problem = context.say(
             "a certified asset cannot be refused; skip it, or see `sanquan asset change-status "
             "--help`",
@@ -145,6 +147,9 @@ std::vector<wire::Operation> decision_operations(const Chain& chain, const Offic
     }
     if (one.application) {
         return make_application_answer(*one.application, answer, until);
+    }
+    if (one.work && one.work->is_owed) {
+        return make_providers_answer(chain, *one.work, answer);
     }
     wire::Operation operation;
     const bool approves = answer.choice == Choice::kApprove;

@@ -199,9 +199,10 @@ void add_desensitise_command(Subcommand& asset, Context& context) {
         "sanquan asset desensitise ASSET guests.csv masked.csv --provider PROVIDER --tool sieve "
         "--tool-version 2.1 --out step.json --as lake-hotel");
     command->add_note(
-        "Afterwards, sell the new file: sanquan sell AFTER --asset ASSET --price PRICE --term "
-        "TERM\n\n",
-        "登记后即可出售新文件：sanquan sell AFTER --asset ASSET --price PRICE --term TERM\n\n");
+        "This replaces the asset's content. To keep it, make a product instead: sanquan sell AFTER "
+        "--from ASSET --provider PROVIDER\n\n",
+        "本命令会替换该资产的内容。如需保留，请改为登记产品：sanquan sell AFTER --from ASSET "
+        "--provider PROVIDER\n\n");
     command->add_options({
         {"asset", &flags->asset, "Asset code", "资产编码", mandatory()},
         {"before", &flags->before, "The registered file", "已登记的文件", mandatory()},

@@ -53,6 +53,9 @@ json::array step_names(const OfficeCase& one) {
         names.emplace_back(wire::ReviewKind_Name(review.kind()) +
                            (review.sector().empty() ? "" : "/" + review.sector()));
     }
+    if (one.is_providers()) {
+        names.emplace_back("desensitise");
+    }
     if (one.needs_channel) {
         names.emplace_back("channel");
     }
@@ -121,6 +124,7 @@ Result<std::vector<OfficeCase>> cases_of_entry(const api::AssetSteps& entry) {
     SANQUAN_TRY(from_json(entry.description().json(), about.description));
     about.provision = read_stated_provision(entry);
     std::vector<OfficeCase> cases{about};
+    cases.front().work = read_providers_work(entry);
     for (const api::SaleStep& step : entry.steps()) {
         const std::string name = step.step();
         if (name == "approve") {
@@ -177,6 +181,7 @@ std::string OfficeCase::name() const {
     for (const json::value& step : step_names(*this)) {
         owed.append(step.get_string().c_str()).push_back('\0');
     }
+    owed += work ? encode(work->terms) + work->staff : "";
     owed += provision ? provision->statement : "";
     owed += extension ? encode(extension->terms) + std::to_string(extension->ends.value) : "";
     const Digest terms =
@@ -319,7 +324,8 @@ Status load_case_inspections(const Context& context, client::LedgerClient& ledge
     Progress progress(context, context.say("reading the inspections", "正在读取检查结果"));
     const auto get = [&](const std::string& target) { return get_page(ledger, target); };
     for (OfficeCase& one : queue.cases) {
-        const Bytes& file = one.is_edition() ? one.edition.content() : one.asset.content();
+        const Bytes& present = one.work ? one.work->step.output() : one.asset.content();
+        const Bytes& file = one.is_edition() ? one.edition.content() : present;
         if (file.empty()) {
             continue;
         }
@@ -364,6 +370,9 @@ json::object office_case_json(const OfficeCase& one, TimeMs now) {
     if (one.extension) {
         shown["extension"] = {{"terms", to_json(one.extension->terms)},
                               {"ends_ms", std::to_string(one.extension->ends.value)}};
+    }
+    if (one.work) {
+        shown["desensitising"] = to_json(one.work->step);
     }
     if (one.checks) {
         shown["checks"] = checks_json(*one.checks);

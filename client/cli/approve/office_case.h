@@ -11,6 +11,7 @@
 
 #include "client/cli/approve/extension_case.h"
 #include "client/cli/approve/listing_checks.h"
+#include "client/cli/approve/provider_case.h"
 #include "client/cli/approve/provision_case.h"
 #include "client/cli/shell/command.h"
 #include "client/lib/ledger_client.h"
@@ -33,6 +34,7 @@ struct OfficeCase {
     bool needs_certificate = false;
     bool needs_channel = false;  // the authority decides on the provision
     std::optional<StatedProvision> provision;
+    std::optional<ProvidersWork> work;
     std::optional<api::DataApplication> application;
     std::optional<TermExtension> extension;
     std::vector<wire::RecordReview> reviews;  // kind and sector
@@ -52,6 +54,7 @@ struct OfficeCase {
     }
     // Whether that organisation is its applicant, its seller, or otherwise an owner. An empty id fits every case.
     [[nodiscard]] bool is_from(const std::string& organisation) const;
+    [[nodiscard]] bool is_providers() const { return work && work->is_owed; }
     // The leading group decides on a stopped edition.
     [[nodiscard]] bool is_appeal() const {
         return is_edition() && edition.status() == wire::EDITION_STOPPED;

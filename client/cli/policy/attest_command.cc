@@ -1,6 +1,10 @@
 // `sanquan attest` and `statements answer`. They convert notation; the ledger judges everything else.
+#include <algorithm>
+#include <filesystem>
+#include <iostream>
 #include <memory>
 #include <string>
+#include <system_error>
 #include <utility>
 #include <vector>
 
@@ -14,8 +18,13 @@
 #include "client/cli/shell/command.h"
 #include "client/support/aliases.h"
 #include "client/support/file_digest.h"
+#include "client/support/open_file.h"
+#include "client/support/read_file.h"
 #include "client/support/reader.h"
 #include "client/support/visible.h"
+#include "client/support/write_file.h"
+#include "ledger/crypto/digest.h"
+#include "ledger/crypto/random.h"
 #include "ledger/model/form_words.h"
 
 namespace sanquan::cli {
@@ -28,6 +37,7 @@ struct AttestFlags {
     std::vector<std::string> values;
     std::vector<std::string> addressees;
     std::string evidence;
+    std::string person;
     std::string file;
     std::string content;
     std::string until;
@@ -38,6 +48,35 @@ struct AttestFlags {
     bool already_done = false;
     SendOptions sending;
 };
+
+// Each person has a salt of their own, which can be shown alone. The same text gets the same digest again, so that a renewal replaces the statement.
+Status fill_person(Context& context, const std::string& person, const wire::Form& form,
+                   wire::MakeStatement& terms) {
+    const auto* field = field_named(form, "person");
+    field = field == nullptr ? field_named(form, "staff") : field;
+    if (field == nullptr || field->type() != wire::FIELD_DIGEST) {
+        return fail(Code::kBadRequest, context.say("--person: this form names no person",
+                                                   "--person：该表单不涉及具体人员"));
+    }
+    SANQUAN_TRY_ASSIGN(const auto* profile, context.profile());
+    const HashAlgorithm algorithm = profile->chain.content_hash();
+    const auto folder = (profile->keys_dir / ".." / "people").lexically_normal();
+    const auto file = folder / (hash(algorithm, {person}).hex() + ".salt");
+    if (std::error_code unknown; !std::filesystem::exists(file, unknown)) {
+        SANQUAN_TRY(make_private_folder(folder));
+        SANQUAN_TRY(write_file(file, to_hex(random_bytes(kDigestBytes)), true));
+    }
+    SANQUAN_TRY_ASSIGN(const Bytes kept, read_whole_file(file, 2 * kDigestBytes));
+    SANQUAN_TRY_ASSIGN(const Bytes salt, parse_salt(kept));
+    wire::Fact& value = *terms.add_values();
+    value.set_name(field->name());
+    value.set_value(hash(algorithm, {salt, person}).hex());
+    if (!context.json) {
+        std::cerr << context.say("The ledger gets only a salted digest. The salt is in {0}\n",
+                                 "账本只记录加盐摘要。盐值保存在 {0}\n", visible(file.string()));
+    }
+    return {};
+}
 
 Status fill_values(Context& context, const AttestFlags& flags, const wire::Form& form,
                    wire::MakeStatement& terms) {
@@ -83,6 +122,7 @@ Status fill_terms(Context& context, const AttestFlags& flags, const wire::Form& 
     SANQUAN_TRY_ASSIGN(*terms.mutable_evidence(),
                        typed_digest(context, "--evidence", flags.evidence));
     SANQUAN_TRY_ASSIGN(*terms.mutable_content(), typed_digest(context, "--content", flags.content));
+    SANQUAN_TRY(flags.person.empty() ? Status() : fill_person(context, flags.person, form, terms));
     return fill_values(context, flags, form, terms);
 }
 
@@ -156,6 +196,9 @@ void add_statement_flags(Subcommand* command, AttestFlags& flags) {
     command->add_options({
         {"--set", &flags.values, "FIELD=VALUE; `sanquan forms show FORM` lists the fields",
          "字段=值；字段见 `sanquan forms show 表单`"},
+        {"--person", &flags.person,
+         "Whom a credential or consent is about; only a salted digest is sent",
+         "资格或同意所涉的人员；只发送加盐摘要"},
         {"--evidence", &flags.evidence,
          "SHA-256 (SM suite: SM3) of the report or other evidence, hexadecimal",
          "报告等证据的 SHA-256（国密套件为 SM3），十六进制"},

@@ -236,11 +236,11 @@ std::string raw_data_remark(const Context& context, const Publication& done) {
         for (const auto& fact : result.facts()) {
             if (fact.name() == "stays_raw") {
                 return context.say(
-                    "This is still raw public data, which is served only in the open channel. To "
-                    "sell it, record a real processing:\n  {0}\n",
-                    "更正后仍属原始公共数据，只能通过开放渠道提供。如需出售，请记录实际的加工处理："
-                    "\n  {0}\n",
-                    "sanquan submit --example process_asset");
+                    "This is still raw public data, which is never sold. Sell a product of it "
+                    "instead:\n  {0}\n",
+                    "更正后仍属原始公共数据，不得出售。可出售由其加工而成的产品：\n  {0}\n",
+                    "sanquan sell PRODUCT-FILE --from " + visible(result.subject()) +
+                        " --price PRICE --term TERM");
             }
         }
     }

@@ -5,6 +5,7 @@
 #include <iterator>
 
 #include "client/cli/queries/call_price.h"
+#include "client/cli/queries/steps_text.h"
 #include "client/cli/queries/vat_text.h"
 #include "client/cli/sell/inside_text.h"
 #include "client/cli/sell/plan_text.h"
@@ -59,8 +60,8 @@ void add_declarations(const Context& context, const trade::Sale& sale, PreviewLi
     } else if (asset.source_class() == wire::PUBLIC_DATA && sale.is_provided) {
         source = context.say("public data, without personal information", "公共数据，不含个人信息");
     } else if (asset.source_class() == wire::PUBLIC_DATA) {
-        source = context.say("public data, which is not listed until it has been processed",
-                             "公共数据，经处理后方可挂牌");
+        source =
+            context.say("public data, whose raw file is never sold", "公共数据，原始文件不得出售");
     } else if (asset.source_class() == wire::PERSONAL_DATA) {
         source = context.say("personal data; its fingerprint is salted", "个人数据；指纹已加盐");
     } else if (!sale.sources.empty()) {
@@ -135,12 +136,62 @@ void add_source_lines(const Context& context, const trade::Sale& sale, PreviewLi
     }
 }
 
+// The papers that a new product lacks, and whatever would stop its sale.
+void add_missing_papers(const Context& context, const trade::Sale& sale, PreviewLines& lines) {
+    const auto words = [&](const api::Text& text) {
+        return visible((context.chinese && !text.zh().empty()) || text.en().empty() ? text.zh()
+                                                                                    : text.en());
+    };
+    for (const api::SaleStep& step : sale.preview.steps()) {
+        const bool lacks_contract =
+            step.step() == "contract" && !sale.options.contract_digest.is_set;
+        if (stops_sale(step)) {
+            std::string refusal = step_refusal_text(context, step.refusal().json());
+            refusal.pop_back();
+            lines.emplace_back(context.say("blocked", "受阻"),
+                               words(step.title()) + '\n' + refusal);
+        } else if (step.step() == "statement" || lacks_contract) {
+            lines.emplace_back(context.say("missing", "尚缺材料"),
+                               paint(context, 'y', words(step.sentence())));
+            lines.emplace_back(
+                "", lacks_contract ? context.say("  add --contract FILE", "  请加 --contract 文件")
+                                   : context.say("  {0}: {1}", "  {0}：{1}", words(step.who()),
+                                                 visible(step.command())));
+        }
+    }
+}
+
+void add_product_lines(const Context& context, const trade::Sale& sale, PreviewLines& lines) {
+    const trade::SaleOptions& options = sale.options;
+    if (options.provider.is_set && !sale.way.asset.desensitised()) {
+        lines.emplace_back(
+            context.say("desensitised", "脱敏"),
+            context.say("with {1} {2} by {0}, which must confirm that",
+                        "由 {0} 使用 {1} {2} 完成，须经其确认",
+                        context.directory().organisation(options.provider.text),
+                        visible(options.tool.text), visible(options.tool_version.text)));
+        lines.emplace_back(context.say("contract", "外包合同"),
+                           options.contract_digest.is_set ? visible(options.contract.text) : "");
+    }
+    if (sale.file.asset.empty()) {
+        add_missing_papers(context, sale, lines);
+    }
+}
+
 std::string split_preview(const Context& context, const trade::Sale& sale,
                           const wire::CreateListing& listing) {
-    // Only the node knows the exact dues, and only once the product exists.
-    const bool lacks_dues = sale.file.asset.empty() && !sale.sources.empty();
+    // Only the node knows the exact dues.
+    const bool lacks_dues =
+        sale.file.asset.empty() && !sale.sources.empty() && sale.preview.empty();
     std::string split =
         lacks_dues ? context.say("the sources' owners as above", "各来源的所有权人（见上）") : "";
+    // Calls without a fee have no written split, but pay the sources all the same.
+    if (listing.split().empty() && listing.calls().has_price() && sale.options.from.is_set) {
+        for (const auto& [owner, due] : sale.way.dues) {
+            split += (split.empty() ? "" : ", ") + context.directory().organisation(owner) + ' ' +
+                     percent_text(static_cast<std::uint32_t>(due));
+        }
+    }
     for (const wire::SplitShare& share : listing.split()) {
         const bool is_rest = lacks_dues && share.organisation() == sale.terms.seller;
         split +=
@@ -393,8 +444,9 @@ void add_offer_lines(const Context& context, const trade::SellingParty& party,
                                                  : context.say("taken", "接受"));
     }
     const api::Stage stage = sale.way.asset.stage();
-    if (sale.sources.empty() && stage != api::Stage::kProcessed && stage != api::Stage::kTraded &&
-        stage != api::Stage::kApplied && sale.options.source.text != "PERSONAL_DATA") {
+    if (sale.sources.empty() && !sale.way.asset.derived() && stage != api::Stage::kProcessed &&
+        stage != api::Stage::kTraded && stage != api::Stage::kApplied &&
+        sale.options.source.text != "PERSONAL_DATA") {
         lines.emplace_back(context.say("processing", "数据处理"),
                            context.say("none: the data is sold as it is", "无：数据按原样出售"));
     }
@@ -503,6 +555,7 @@ std::string sales_preview(Context& context, const trade::SellingParty& party,
         add_customer_lines(context, party, sale, lines);
         add_publicity_lines(context, sale, lines);
         lines.emplace_back(context.say("sealed", "密封交付"), sealed_preview(context, sale));
+        add_product_lines(context, sale, lines);
         PreviewLines news = lines;
         // Plans and provisions differ in what they lack, too.
         if (sale.chosen.is_side_plan || (sale.is_provided && lacks_line_of(above, lines))) {

@@ -11,8 +11,31 @@
 namespace sanquan::cli {
 namespace {
 
-std::string declaration_remedy(const Context& context, const std::string& as,
-                               const trade::Sale& sale, const std::string& option) {
+// Whatever is made from other people's data names its sources, or their owners would get nothing.
+std::string new_product_command(const std::string& as, const trade::Sale& sale,
+                                const std::string& sources) {
+    return sale_command(sale,
+                        {{"from", sources},
+                         {"identifier", "NEW-NAME"},
+                         {"price", sale.options.price.is_set ? sale.options.price.text : "PRICE"},
+                         {"term", sale.options.term.is_set ? sale.options.term.text : "TERM"},
+                         {"as", as}});
+}
+
+// Empty if the asset is the party's own dataset.
+std::string sources_to_name(const trade::SellingParty& party, const trade::Sale& sale) {
+    if (!sale.way.owners.contains(party.id)) {
+        return sale.file.asset;
+    }
+    if (!sale.way.asset.derived()) {
+        return {};
+    }
+    return sale.options.from.is_set ? sale.options.from.text : "SOURCE";
+}
+
+std::string declaration_remedy(const Context& context, const trade::SellingParty& party,
+                               const std::string& as, const trade::Sale& sale,
+                               const std::string& option) {
     const auto revise = [&](const std::string& flag) {
         return "sanquan asset revise --asset " + sale.file.asset + " --" + flag + " --reason TEXT" +
                flag_with("as", as);
@@ -32,7 +55,9 @@ std::string declaration_remedy(const Context& context, const std::string& as,
                                   {{"date", sale.options.date.text}, {"as", as}})},
         {"owner", "sanquan trade shares --help"}};
     return remedies.contains(option) ? remedies.at(option)
-                                     : sale_command(sale, {{"identifier", "NEW-NAME"}, {"as", as}});
+                                     : sale_command(sale, {{"from", sources_to_name(party, sale)},
+                                                           {"identifier", "NEW-NAME"},
+                                                           {"as", as}});
 }
 
 std::string other_content_text(const Context& context, const trade::SellingParty& party,
@@ -51,16 +76,25 @@ std::string other_content_text(const Context& context, const trade::SellingParty
                                   "  请先恢复原文件；提供后可用 `sanquan publish` 更正。"));
     }
     // Until it is certified, an asset has no buyers and takes no correction.
-    if (party.has_rules_4 && (sale.way.is_done("license") || sale.series.is_live)) {
+    const bool sells_it = sale.way.owners.contains(party.id) || !sale.way.last_listing.empty();
+    if (sells_it && party.has_rules_4 && (sale.way.is_done("license") || sale.series.is_live)) {
         text += changed_file_advice(context, flag_with("as", as), sale) + '\n';
-    } else if (sale.way.is_done("license")) {
+    } else if (sells_it && sale.way.is_done("license")) {
         text += context.say("  Earlier buyers need the old file, so keep it.\n",
                             "  此前的买方仍需原文件，请予保留。\n");
     }
-    text += context.say(
-        "  Otherwise restore it, or sell it as a new dataset, which earlier buyers do not get: add "
-        "--identifier NEW-NAME.\n",
-        "  也可恢复原文件；或加 --identifier 新标识，作为新数据集出售（此前的买方不会获得）。\n");
+    const std::string sources = sources_to_name(party, sale);
+    text += !sources.empty() ? context.say(
+                                   "  To sell it as a new product, which pays the sources' owners "
+                                   "their share:\n    {0}\n",
+                                   "  如需作为新产品出售，并向来源的所有权人支付分成：\n    {0}\n",
+                                   new_product_command(as, sale, sources))
+                             : context.say(
+                                   "  Otherwise restore it, or sell it as a new dataset, which "
+                                   "earlier buyers do not get: add "
+                                   "--identifier NEW-NAME.\n",
+                                   "  也可恢复原文件；或加 --identifier "
+                                   "新标识，作为新数据集出售（此前的买方不会获得）。\n");
     return text +
            (sale.options.asset.is_stated
                 ? context.say("  For a salted file, add --salt HEX.",
@@ -218,7 +252,7 @@ std::string conflict_text(const Context& context, const trade::SellingParty& par
                 "{0} is registered with another --{1}. Leave the option out, "
                 "or change it:\n  {2}",
                 "{0} 登记的 --{1} 与此不同。请去掉该选项，或先行变更：\n  {2}", asset, subject,
-                declaration_remedy(context, as, sale, subject));
+                declaration_remedy(context, party, as, sale, subject));
         case kTooManyUncertified:
         case kTooManyDrafts:
         case kDailyQuotaSpent:

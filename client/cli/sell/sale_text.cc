@@ -95,7 +95,10 @@ api::AssetSteps with_own_commands(const trade::SellingParty& party, const trade:
     json::array steps;
     for (const auto& step : open_steps(sale.way.answer)) {
         json::object shown = step.json();
-        if (step.command().starts_with(sale.is_provided ? "sanquan provide " : "sanquan sell ")) {
+        if (step.step() == "contract") {
+            shown["command"] = sale_command(sale, {{"contract", "CONTRACT"}});
+        } else if (step.command().starts_with(sale.is_provided ? "sanquan provide "
+                                                               : "sanquan sell FILE")) {
             const bool is_own = sale.terms.seller == party.id || step.role() == "owner";
             shown["command"] = is_own ? sale_command(sale) : operators_command(sale);
         }
@@ -255,6 +258,9 @@ json::object sales_json(const std::vector<trade::Sale>& sales) {
             shown["findings"] = std::move(findings);
         }
         add_inside_json(sale, shown);
+        if (!sale.preview.empty()) {
+            shown["preview"] = sale.preview.json();
+        }
         if (sale.registration.has_dataset()) {
             shown["registration"] = to_json(sale.registration);
         }

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "client/trade/sell/desensitising.h"
 #include "client/trade/sell/grant_plan.h"
 #include "client/trade/sell/listing_choice.h"
 #include "client/trade/sell/listing_plan.h"
@@ -208,6 +209,8 @@ Result<SaleMoves> next_moves(const Session& session, const SellingParty& party, 
         SANQUAN_TRY(add_provision_statement(session, party, sale, moves));
         ask_all_owners(party, sale, moves);
     }
+    // A corrected request may be just what clears the way.
+    SANQUAN_TRY(add_desensitising_moves(session, party, sale, moves));
     // Grants and stages cannot be taken back, so none is signed on a way that leads nowhere.
     // Data that cannot be delivered needs them all the same, before it is opened or processed.
     if (moves.conflict || sale.way.leads_nowhere()) {

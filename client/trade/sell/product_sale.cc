@@ -53,11 +53,15 @@ Result<std::string> find_source_grant(const Session& session, Ledger& ledger,
             return held.id();
         }
     }
+    const std::string remedy =
+        party.has_rules_6
+            ? " sanquan provide FILE --asset " + asset +
+                  " --entrust --share SHARE --term TERM --as OWNER"
+            : " sanquan right grant --asset " + asset + " --holder " + party.id +
+                  " --right OPERATION_MANAGEMENT --action AGGREGATE PROCESS LIST PRICE SUBLICENSE"
+                  " --owners-share BASIS_POINTS --until DATE --as OWNER";
     return fail(Code::kLicenceMissing,
-                lack + session.say(". Its owner can give one:", "。可请其所有权人授权：") +
-                    " sanquan right grant --asset " + asset + " --holder " + party.id +
-                    " --right OPERATION_MANAGEMENT --action AGGREGATE PROCESS LIST PRICE SUBLICENSE"
-                    " --owners-share BASIS_POINTS --until DATE --as OWNER");
+                lack + session.say(". Its owner can give one:", "。可请其所有权人授权：") + remedy);
 }
 
 Status add_product_source(Ledger& ledger, ProductSource source, Sale& sale) {
@@ -119,7 +123,8 @@ void inherit_declarations(Sale& sale) {
 Status require_sources_least_prices(Session& session, const Sale& sale) {
     const wire::Money& price = sale.terms.price;
     for (const ProductSource& source : sale.sources) {
-        if (!sale.options.price.is_set || !source.terms || !source.terms->has_price_min()) {
+        if ((!sale.options.price.is_set && !sale.is_api()) || !source.terms ||
+            !source.terms->has_price_min()) {
             continue;
         }
         const wire::Money& least = source.terms->price_min();
@@ -136,20 +141,10 @@ Status require_sources_least_prices(Session& session, const Sale& sale) {
     return {};
 }
 
-// It counts only what is certainly due, so it refuses nothing that the ledger would take.
 Status require_payable_sources(const Session& session, const Sale& sale) {
     std::uint64_t total = std::uint64_t{sale.terms.fee} + sale.terms.tax.basis_points();
-    std::set<std::string> counted;
-    for (const ProductSource& source : sale.sources) {
-        if (!source.terms || !source.terms->stated() || !counted.insert(source.asset).second) {
-            continue;
-        }
-        const std::uint64_t share = source.terms->owners_basis_points();
-        for (const auto& owner : source.record.owners()) {
-            if (owner.organisation() != sale.terms.seller) {
-                total += share * owner.basis_points() / kBasisPointsWhole;
-            }
-        }
+    for (const auto& [owner, due] : sale.way.dues) {
+        total += due;
     }
     if (total <= kBasisPointsWhole) {
         return {};
@@ -171,12 +166,15 @@ Status read_product_sources(Session& session, Ledger& ledger, const SellingParty
         return {};
     }
     const auto codes = named_sources(sale);
-    if (codes.size() < 2 || !sale.has_file()) {
-        return fail(
-            Code::kBadRequest,
-            session.say("a product needs a file and at least two different sources, each with its "
-                        "own --from",
-                        "产品须有一个文件和至少两个不同的来源，每个来源用一个 --from 指定"));
+    if (codes.empty() || (!sale.has_file() && !sale.is_api())) {
+        return fail(Code::kBadRequest,
+                    session.say("a product needs a file or --api NAME, and --from for each source",
+                                "产品须有一个文件或 --api 名称，每个来源用一个 --from 指定"));
+    }
+    if (codes.size() == 1 && !party.has_rules_6) {
+        return fail(Code::kBadRequest,
+                    session.say("before rules version 6, a product needs two different sources",
+                                "第 6 版规则之前，产品须有至少两个不同的来源"));
     }
     for (const std::string& code : codes) {
         SANQUAN_TRY_ASSIGN(const auto grant,
@@ -184,7 +182,39 @@ Status read_product_sources(Session& session, Ledger& ledger, const SellingParty
         SANQUAN_TRY(add_source_tree(ledger, code, grant, sale));
     }
     inherit_declarations(sale);
-    SANQUAN_TRY(require_sources_least_prices(session, sale));
+    return require_sources_least_prices(session, sale);
+}
+
+Status read_product_preview(const Session& session, Ledger& ledger, const std::string& intent,
+                            Sale& sale) {
+    // The node takes the caller for the sole owner and seller.
+    if (sale.sources.empty() || sale.options.owner.is_set || sale.options.operated_by.is_set) {
+        return {};
+    }
+    const wire::RegisterAsset& product = sale.registration;
+    std::string codes;
+    for (const std::string& code : named_sources(sale)) {
+        codes += (codes.empty() ? "" : ",") + code;
+    }
+    const auto answer = api::ProductPreview::read(ledger.get(
+        "/v1/products/preview?from=" + client::percent_encode(codes) + "&sector=" +
+        client::percent_encode(product.sector()) + "&level=" + wire::Level_Name(product.level()) +
+        "&source=" + wire::SourceClass_Name(product.source_class()) + intent));
+    // An older node lacks the route, and could not show a provider its case.
+    if (!answer && answer.error().code == Code::kNoSuchResource && !sale.options.provider.is_set) {
+        return {};
+    }
+    SANQUAN_TRY_ASSIGN(sale.preview, answer);
+    for (const std::string& owner : sale.preview.dues().keys()) {
+        sale.way.dues[owner] = sale.preview.dues().of(owner);
+    }
+    for (const api::SaleStep& step : sale.preview.steps()) {
+        const Code code = find_code(step.refusal().code()).value_or(Code::kOk);
+        if (code == Code::kProviderNotAccredited || code == Code::kProviderIsParty) {
+            sale.refusal = step.refusal().json();
+            return fail(code);
+        }
+    }
     return require_payable_sources(session, sale);
 }
 

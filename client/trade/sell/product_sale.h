@@ -1,5 +1,7 @@
-// A file that is made from other assets, under their owners' grants. Once it is registered, it sells like any other.
+// A file or an API that is made from other assets, under their owners' grants. Once it is registered, it sells like any other.
 #pragma once
+
+#include <string>
 
 #include "client/support/session.h"
 #include "client/trade/ledger.h"
@@ -11,6 +13,11 @@ namespace sanquan::trade {
 // Reads the sources that --from names, and takes from them the declarations that the user left out.
 // Fails if their grants rule out the sale's terms, which the ledger would say only after the offices' work.
 Status read_product_sources(Session& session, Ledger& ledger, const SellingParty& party,
+                            Sale& sale);
+
+// Asks the node what a new product would owe and need; `intent` is the rest of the query.
+// Fails if the shares exceed the price, or the provider cannot do the work.
+Status read_product_preview(const Session& session, Ledger& ledger, const std::string& intent,
                             Sale& sale);
 
 // What registers the file: as a product if it has sources, and otherwise as a dataset.

@@ -221,6 +221,7 @@ struct Sale {
     seller::RouteGuides guides = {};
     std::vector<RouteFinding> findings = {};
     std::vector<ProductSource> sources = {};  // read only if the file may be new
+    api::ProductPreview preview = {};         // of a new product, unless the node is too old
 
     SaleWay way = {};
     bool is_changed = false;  // the file is neither the asset's content nor one of its editions

@@ -64,6 +64,10 @@ Status check_schema_fits(const Session& session, const Sale& sale) {
 
 Status check_sold_identifiers(const Session& session, const Sale& sale) {
     const SaleInspection& inside = sale.inside;
+    if (const auto found = unexplained_columns(inside.file, inside.explanations);
+        !found.empty() && sale.options.provider.is_set && !sale.is_changed) {
+        return fail(Code::kUndeclaredIdentifiers, unexplained_text(session, found));
+    }
     // Personal data may have no sample at all, which check_publicity says.
     if (is_declared_personal(sale)) {
         return {};
@@ -71,7 +75,9 @@ Status check_sold_identifiers(const Session& session, const Sale& sale) {
     // A changed file is not sold by this run; `publish` judges it.
     if (const auto found = unexplained_columns(inside.file, inside.explanations);
         !found.empty() && !sale.is_changed) {
-        if (sale.is_provided) {
+        // A new identifier would make an operator the owner.
+        if (sale.is_provided || (!sale.way.owners.empty() && !sale.options.identifier.is_set &&
+                                 !sale.way.owners.contains(sale.terms.seller))) {
             return fail(Code::kUndeclaredIdentifiers, unexplained_text(session, found));
         }
         return fail(Code::kUndeclaredIdentifiers,

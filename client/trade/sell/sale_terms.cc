@@ -12,6 +12,7 @@
 #include "client/support/read_file.h"
 #include "client/support/write_file.h"
 #include "client/trade/sell/api_sale.h"
+#include "client/trade/sell/desensitising.h"
 #include "client/trade/sell/listing_vat.h"
 #include "client/trade/sell/output_salt.h"
 #include "client/trade/sell/product_sale.h"
@@ -360,7 +361,7 @@ Status describe_sale(Session& session, const SellingParty& party, Sale& sale) {
     registration.set_level(level);
     registration.set_sector(sale.options.sector.text);
     registration.set_region(party.record.region());
-    registration.set_content(sale.fingerprint);
+    registration.set_content(registered_content(party, sale));
     registration.set_responsible_officer(party.id);
     return name_owners(session, party, sale);
 }
@@ -388,13 +389,14 @@ Status prepare_sale(Session& session, Ledger& ledger, const SellingParty& party,
     SANQUAN_TRY(read_inspection_choices(session, party, sale));
     SANQUAN_TRY(sale.file.asset.empty() ? read_product_sources(session, ledger, party, sale)
                                         : Status());
+    SANQUAN_TRY(read_desensitising_choices(session, sale));
     // Hashing may take minutes, so every choice is checked first.
     SANQUAN_TRY(sale.file.asset.empty() ? describe_sale(session, party, sale)
                                         : name_owners(session, party, sale));
     SANQUAN_TRY(sale.has_file() ? take_fingerprint(session, party, sale) : Status());
     SANQUAN_TRY(inspect_sale(session, party, sale));
     SANQUAN_TRY(prepare_sealed_offer(session, party, sale));
-    sale.registration.set_content(sale.fingerprint);
+    sale.registration.set_content(registered_content(party, sale));
     return {};
 }
 

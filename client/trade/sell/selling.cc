@@ -66,15 +66,13 @@ Code result_code(const api::OperationResult& result) {
     return find_code(result.code()).value_or(Code::kBadAnswer);
 }
 
-std::string steps_target(const Sale& sale, const SaleTerms& terms) {
-    std::string target = "/v1/assets/" + client::percent_encode(sale.file.asset) +
-                         "/steps?seller=" + client::percent_encode(terms.seller);
+// The listing that the seller has in mind, as further parameters of a query.
+std::string intent_query(const Sale& sale, const SaleTerms& terms) {
+    std::string target;
     const auto add = [&](const char* name, const std::string& value) {
         target += value.empty() ? "" : name + client::percent_encode(value);
     };
-    if (sale.is_provided) {
-        return target;  // the steps follow the owners' statement
-    }
+    add("&provider=", sale.options.provider.text);
     if (sale.options.price.is_set) {
         add("&price=", Amount::decode(terms.price.amount()).value_or(Amount()).to_string() + ':' +
                            terms.price.currency());
@@ -87,6 +85,13 @@ std::string steps_target(const Sale& sale, const SaleTerms& terms) {
     add("&purpose=", purposes);
     add("&exchange=", terms.exchange);
     return target;
+}
+
+// The steps of a provision follow the owners' statement.
+std::string steps_target(const Sale& sale, const SaleTerms& terms) {
+    return "/v1/assets/" + client::percent_encode(sale.file.asset) +
+           "/steps?seller=" + client::percent_encode(terms.seller) +
+           (sale.is_provided ? "" : intent_query(sale, terms));
 }
 
 // Trouble with the network or the disk ends the whole run, because the next sale would meet it too.
@@ -290,6 +295,7 @@ Status Selling::read_sale(Sale& sale) {
     if (sale.file.asset.empty()) {
         note_first_edition(session_, ledger_.time(), sale);
         SANQUAN_TRY(read_tariff(sale));
+        SANQUAN_TRY(read_product_preview(session_, ledger_, intent_query(sale, sale.terms), sale));
         if (const auto conflict = find_plan_conflict(session_, sale)) {
             sale.stop_at(*conflict);
         }
@@ -318,7 +324,11 @@ Status Selling::read_sale(Sale& sale) {
     SANQUAN_TRY(read_product_sources(session_, ledger_, party_, sale));
     SANQUAN_TRY(describe_sale(session_, party_, sale));
     SANQUAN_TRY(find_asset(sale));
-    return sale.file.asset.empty() ? read_tariff(sale) : read_way(sale);
+    if (!sale.file.asset.empty()) {
+        return read_way(sale);
+    }
+    SANQUAN_TRY(read_tariff(sale));
+    return read_product_preview(session_, ledger_, intent_query(sale, sale.terms), sale);
 }
 
 Status Selling::look_at(Sale& sale) {

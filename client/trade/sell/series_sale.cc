@@ -16,6 +16,7 @@
 #include "client/support/answer.h"
 #include "client/support/visible.h"
 #include "client/trade/dated_name.h"
+#include "client/trade/sell/desensitising.h"
 #include "client/trade/sell/file_inspection.h"
 #include "client/trade/sell/sale_inspection.h"
 #include "client/trade/sell/sale_records.h"
@@ -212,7 +213,8 @@ Status read_series(const SellingParty& party, Ledger& ledger, Sale& sale) {
     }
     series.is_read = true;
     const std::string content = sale.way.asset.content();
-    if (!sale.has_file() || content.empty() || content == to_hex(sale.fingerprint)) {
+    if (!sale.has_file() || content.empty() || content == to_hex(sale.fingerprint) ||
+        awaits_provider(sale)) {
         sale.is_changed = false;
     } else {
         SANQUAN_TRY_ASSIGN(const bool is_edition, is_recorded_edition(party, ledger, sale));

@@ -14,6 +14,7 @@
 #include "contracts/rights/asset_records.h"
 #include "contracts/rights/asset_rules.h"
 #include "contracts/rights/rights_query.h"
+#include "ledger/base/limits.h"
 #include "ledger/base/number.h"
 #include "ledger/codec/genesis.pb.h"
 #include "ledger/codec/json_format.h"
@@ -62,8 +63,9 @@ OfficeIds founding_offices(const LedgerService& ledger) {
 
 Result<steps::Intent> read_intent(const Call& call, const ReadView& state) {
     steps::Intent intent{.seller = call.parameter("seller").value_or(""),
-                         .exchange = call.parameter("exchange").value_or("")};
-    for (const std::string& party : {intent.seller, intent.exchange}) {
+                         .exchange = call.parameter("exchange").value_or(""),
+                         .provider = call.parameter("provider").value_or("")};
+    for (const std::string& party : {intent.seller, intent.exchange, intent.provider}) {
         if (!party.empty() && !contracts::exists(state, keys::organisation(party))) {
             return fail(Code::kNotFound, "organisation " + party);
         }
@@ -269,6 +271,55 @@ Result<Answer> show_steps(const RouteContext& context, const OfficeIds& offices,
     return answer;
 }
 
+Result<steps::ProductIdea> read_product_idea(const Call& call, const StateSnapshot& state) {
+    steps::ProductIdea idea;
+    idea.sector = call.parameter("sector").value_or("");
+    std::istringstream codes(call.parameter("from").value_or(""));
+    for (std::string code;
+         idea.sources.size() <= limits::kAggregationInputsMax && std::getline(codes, code, ',');) {
+        SANQUAN_TRY(load_asset(state, code));
+        idea.sector = idea.sector.empty() ? std::string(sector_of(code)) : idea.sector;
+        idea.sources.insert(code);
+    }
+    if (idea.sources.empty() || idea.sources.size() > limits::kAggregationInputsMax) {
+        return fail(Code::kBadRequest, "from: name 1 to 16 assets");
+    }
+    const auto level = call.parameter("level");
+    const auto source = call.parameter("source");
+    if ((level && !wire::Level_Parse(*level, &idea.level)) ||
+        (source && !wire::SourceClass_Parse(*source, &idea.source_class))) {
+        return fail(Code::kBadRequest,
+                    "level, source: write words such as GENERAL and PUBLIC_DATA");
+    }
+    return idea;
+}
+
+Result<Answer> show_product_preview(const RouteContext& context, OfficeIds offices,
+                                    const Call& call, const Viewer& viewer) {
+    const StateSnapshot state = context.ledger.state();
+    const ReadCache view(*state.view);
+    SANQUAN_TRY_ASSIGN(const auto idea, read_product_idea(call, state));
+    SANQUAN_TRY_ASSIGN(const auto intent, read_intent(call, view));
+    for (const std::string& code : idea.sources) {
+        if (const auto sector =
+                contracts::peek<wire::SectorRecord>(view, keys::sector(sector_of(code)))) {
+            offices.insert(sector->lead());
+        }
+    }
+    offices.erase("");
+    const steps::Question asked{view,
+                                present_block(state, context.ledger.chain(), call),
+                                "PRODUCT",
+                                offices,
+                                viewer.organisation,
+                                steps::Insight::kWhole,
+                                intent};
+    Answer answer = json_answer(stamp_of(state),
+                                product_preview_json(asked, steps::preview_product(asked, idea)));
+    answer.work = static_cast<double>(idea.sources.size());
+    return answer;
+}
+
 Result<Answer> show_named_case(const RouteContext& context, const Call& call,
                                const Viewer& viewer) {
     const StateSnapshot state = context.ledger.state();
@@ -352,11 +403,19 @@ void add_step_routes(Router& router, const RouteContextPtr& context) {
     const auto offices = std::make_shared<const OfficeIds>(founding_offices(context->ledger));
     router.add({"GET",
                 "/v1/assets/{code}/steps",
-                {"seller", "price", "term_ms", "purpose", "exchange", "way"},
+                {"seller", "provider", "price", "term_ms", "purpose", "exchange", "way"},
                 public_list(router, context,
                             [context, offices](const Call& call, const MaybeViewer& viewer) {
                                 return show_steps(*context, *offices, call, viewer);
                             })});
+    router.add(
+        {"GET",
+         "/v1/products/preview",
+         {"from", "sector", "level", "source", "provider", "price", "term_ms", "purpose",
+          "exchange"},
+         member_list(router, context, [context, offices](const Call& call, const Viewer& viewer) {
+             return show_product_preview(*context, *offices, call, viewer);
+         })});
     router.add(
         {"GET",
          "/v1/steps",

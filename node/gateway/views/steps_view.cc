@@ -12,6 +12,7 @@
 #include "ledger/model/fact_money.h"
 #include "ledger/model/form_words.h"
 #include "ledger/model/state_keys.h"
+#include "node/reports/steps/desensitising_steps.h"
 #include "node/reports/steps/tariffs.h"
 
 namespace sanquan::node {
@@ -88,7 +89,8 @@ std::uint32_t edition_under_review(const steps::Question& question, const steps:
     if (step.operation.has_change_edition()) {
         return step.operation.change_edition().edition();
     }
-    if (step.kind != steps::Kind::kSecrecyReview) {
+    if (step.kind != steps::Kind::kSecrecyReview ||
+        !contracts::exists(question.state, keys::asset(question.asset))) {
         return 0;
     }
     // The review of changed content lets the correction of a one-off file out.
@@ -97,6 +99,17 @@ std::uint32_t edition_under_review(const steps::Question& question, const steps:
         contracts::edition_with(question.state, question.asset, asset->content());
     const auto edition = contracts::find_edition(question.state, question.asset, number);
     return edition && edition->status() == wire::EDITION_WAITING ? number : 0;
+}
+
+json::object desensitising_json(const steps::Question& question,
+                                const steps::Desensitising& request) {
+    const char* ended = request.record.status() == wire::DRAFT_CANCELLED ? "refused" : "expired";
+    return {{"draft", request.draft},
+            {"number", request.number},
+            {"provider", request.provider()},
+            {"status", request.is_open(question.block.time) ? "open" : ended},
+            {"reason", request.record.reason()},
+            {"terms", to_json(request.terms)}};
 }
 
 json::object step_json(const steps::Question& question, const steps::Step& step) {
@@ -159,6 +172,11 @@ json::object steps_subject_json(const steps::Question& question) {
                        {"title", to_json(entry.dataset().title())},
                        {"owners", std::move(owners)},
                        {"asset", to_json(asset)}};
+    if (const auto request = steps::find_desensitising(question.state, question.asset, asset);
+        request &&
+        (question.insight != steps::Insight::kPublic || request->provider() == question.reader)) {
+        shown["desensitising"] = desensitising_json(question, *request);
+    }
     if (const auto provision = steps::visible_provision(question)) {
         shown["provision"] = {
             {"statement", provision->statement},
@@ -170,6 +188,34 @@ json::object steps_subject_json(const steps::Question& question) {
             {"in_force", provision->in_force}};
         shown["obtainable"] =
             obtainable_way(question.state, question.block, question.asset).has_value();
+    }
+    return shown;
+}
+
+json::object product_preview_json(const steps::Question& question,
+                                  const steps::ProductPreview& preview) {
+    const wire::RegisterAsset& product = preview.registration.output();
+    json::array inputs;
+    for (const wire::AggregationInput& input : preview.registration.inputs()) {
+        inputs.emplace_back(to_json(input));
+    }
+    json::array first;
+    for (const wire::Operation& operation : preview.first) {
+        first.emplace_back(to_json(operation));
+    }
+    json::object shown{{"sector", product.sector()},
+                       {"level", wire::Level_Name(product.level())},
+                       {"access", wire::AccessLevel_Name(product.dataset().access())},
+                       {"source_class", wire::SourceClass_Name(product.source_class())}};
+    shown["inputs"] = std::move(inputs);
+    shown["first"] = std::move(first);
+    shown["dues"] = json::object(preview.way.dues.begin(), preview.way.dues.end());
+    shown["steps"] = steps_json(question, preview.way.steps);
+    if (!preview.least_price.currency().empty()) {
+        shown["minimum_price"] = to_json(preview.least_price);
+    }
+    if (preview.way.grant_until_ms != 0) {
+        shown["grant_until_ms"] = std::to_string(preview.way.grant_until_ms);
     }
     return shown;
 }

@@ -15,6 +15,7 @@
 #include "contracts/rights/editions.h"
 #include "ledger/model/asset_code.h"
 #include "ledger/model/state_keys.h"
+#include "node/reports/steps/desensitising_steps.h"
 #include "node/reports/steps/provision_steps.h"
 #include "node/reports/steps/series_facts.h"
 
@@ -304,6 +305,12 @@ std::vector<Step> office_steps(const Question& question) {
     }
     std::vector<Step> steps = readers_own(rehearsal);
     std::ranges::move(own_edition_steps(question), std::back_inserter(steps));
+    if (const auto request = find_desensitising(
+            question.state, question.asset, *contracts::peek_asset(question.state, question.asset));
+        request && request->provider() == question.reader) {
+        std::ranges::move(providers_steps(question.state, rehearsal.now(), *request),
+                          std::back_inserter(steps));
+    }
     return steps;
 }
 

@@ -8,11 +8,12 @@
 #include "contracts/core/records.h"
 #include "contracts/core/rows.h"
 #include "contracts/policy/requirement_syntax.h"
-#include "contracts/registry.h"
 #include "contracts/rights/content_verdicts.h"
 #include "contracts/rights/standing.h"
 #include "ledger/model/form_words.h"
 #include "ledger/model/state_keys.h"
+#include "node/reports/steps/desensitising_steps.h"
+#include "node/reports/steps/dry_run.h"
 
 namespace sanquan::steps {
 namespace {
@@ -34,27 +35,19 @@ std::string fact_value(const std::vector<contracts::Fact>& facts, std::string_vi
     return found == facts.end() ? std::string() : found->value;
 }
 
-std::set<std::string> signers_of(const Step& step) {
+std::vector<std::string> signers_of(const Step& step) {
     const bool is_of_owners = kStepRoles.at(static_cast<std::size_t>(step.kind)) == "owner";
-    return is_of_owners ? std::set(step.by.begin(), step.by.end()) : std::set{step.by.front()};
+    return is_of_owners ? step.by : std::vector{step.by.front()};
 }
 
-// Keeps the writes of an accepted move, and puts what it created into `subject`.
-Verdict run_move(const Step& step, const wire::Operation& move, const Context& base,
-                 Overlay& overlay, std::string& subject) {
-    const std::set<std::string> signers = signers_of(step);
-    Context context{base.chain,           base.height,     base.time, base.transaction,
-                    base.operation_index, step.by.front(), signers,   base.rules};
-    context.rule_book = base.rule_book;
-    overlay.begin();
-    contracts::Execution execution = contracts::execute(move, context, overlay);
-    if (auto* refusal = std::get_if<contracts::Refusal>(&execution.result)) {
-        overlay.rollback();
-        return std::move(*refusal);
+// `attest` makes the digest of a person itself.
+std::string with_person_option(std::string command) {
+    for (const std::string_view typed : {"--set staff=DIGEST", "--set person=DIGEST"}) {
+        if (const auto at = command.find(typed); at != std::string::npos) {
+            command.replace(at, typed.size(), "--person TEXT");
+        }
     }
-    overlay.commit();
-    subject = std::get_if<contracts::Outcome>(&execution.result)->subject;
-    return contracts::kPass;
+    return command;
 }
 
 }  // namespace
@@ -84,13 +77,15 @@ std::vector<std::string> Rehearsal::offices(
     return found;
 }
 
-bool has_reviewable_content(const wire::AssetRecord& asset) {
-    return !asset.content().empty() &&
+bool has_reviewable_content(const ReadView& view, const std::string& code,
+                            const wire::AssetRecord& asset) {
+    return !asset.content().empty() && !find_desensitising(view, code, asset) &&
            (asset.source_class() != wire::PERSONAL_DATA || asset.desensitised());
 }
 
 bool Rehearsal::awaits_content() const {
-    return !has_reviewable_content(load_asset_now(question.state, now(), question.asset));
+    return !has_reviewable_content(question.state, question.asset,
+                                   load_asset_now(question.state, now(), question.asset));
 }
 
 State Rehearsal::state_by_order() const {
@@ -101,12 +96,11 @@ State Rehearsal::state_by_order() const {
 
 Verdict Rehearsal::try_now(const Step& step, const wire::Operation& move) const {
     Overlay present(question.state);
-    std::string subject;
     contracts::RuleBook book;
     Context context = now();
     context.rule_book = &book;
     while (true) {
-        Verdict verdict = run_move(step, move, context, present, subject);
+        Verdict verdict = carry_out(present, context, signers_of(step), move);
         const auto unmet = verdict.refused()
                                ? book.set_aside(fact_value(verdict.refusal().facts, "requirement"))
                                : nullptr;
@@ -135,13 +129,14 @@ void Rehearsal::note_requirement(const wire::RuleRow& row, const contracts::Refu
                                           fact_value(refusal.would_pass, "form"));
     if (refusal.code == Code::kStatementMissing && form) {
         step.kind = Kind::kStatement;
+        step.form = form->key();
         const std::string subject = fact_value(refusal.would_pass, "subject");
         const bool would_end =
             form->form().ends_on_change() && subject == keys::asset(question.asset);
         step.state = would_end && awaits_content() ? State::kLater : State::kReady;
         step.roles.assign(form->form().signers().begin(), form->form().signers().end());
         if (form->form().review() == wire::REVIEW_KIND_UNSPECIFIED) {
-            step.detail = attest_command(*form, subject, "");
+            step.detail = with_person_option(attest_command(*form, subject, ""));
         }
     }
     // The listing and an order may each have a row for the same statement.
@@ -192,7 +187,7 @@ std::string Rehearsal::play(Step step, const wire::Operation& move) {
         const std::size_t earlier = steps.size();
         const Verdict verdict =
             without_requirements([&](const ReadView& /*state*/, const Context& context) {
-                return run_move(step, move, context, scratch_, subject);
+                return carry_out(scratch_, context, signers_of(step), move, &subject);
             });
         if (verdict.refused()) {
             step.state = State::kBlocked;

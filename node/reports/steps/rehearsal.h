@@ -64,6 +64,7 @@ class Rehearsal {
 };
 
 // Whether the content is there, and need not change before it is sold.
-bool has_reviewable_content(const wire::AssetRecord& asset);
+bool has_reviewable_content(const ReadView& view, const std::string& code,
+                            const wire::AssetRecord& asset);
 
 }  // namespace sanquan::steps

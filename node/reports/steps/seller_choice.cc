@@ -138,6 +138,17 @@ std::uint64_t longest_grant_end(const ReadView& state, const contracts::Context&
     return end_ms;
 }
 
+wire::Money least_price_of(const std::vector<contracts::Stake>& stakes) {
+    wire::Money least;
+    for (const auto& stake : stakes) {
+        if (stake.terms &&
+            contracts::amount_of(stake.terms->price_min()) > contracts::amount_of(least)) {
+            least = stake.terms->price_min();
+        }
+    }
+    return least;
+}
+
 void choose_seller(const Rehearsal& rehearsal, Way& way) {
     const Question& question = rehearsal.question;
     way.seller = likeliest_seller(rehearsal);

@@ -24,4 +24,7 @@ bool operates(const ReadView& state, const contracts::Context& context, const st
 std::uint64_t longest_grant_end(const ReadView& state, const contracts::Context& context,
                                 const std::string& asset);
 
+// The highest of the minimum prices that the owners have set; empty if there is none.
+wire::Money least_price_of(const std::vector<contracts::Stake>& stakes);
+
 }  // namespace sanquan::steps

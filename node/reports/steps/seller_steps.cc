@@ -19,6 +19,7 @@
 #include "ledger/codec/delivery.pb.h"
 #include "ledger/model/asset_code.h"
 #include "ledger/model/delivery_keys.h"
+#include "node/reports/steps/desensitising_steps.h"
 #include "node/reports/steps/office_steps.h"
 #include "node/reports/steps/orderable.h"
 #include "node/reports/steps/provision_steps.h"
@@ -254,25 +255,15 @@ class SellerSteps {
             rehearsal_.play(std::move(step), move);
         }
         skip_stage(is_provided_ ? Kind::kOwnAggregate : Kind::kAggregate, wire::AGGREGATED);
-        if (asset_.source_class() != wire::PERSONAL_DATA) {
+        if (!take_desensitising(rehearsal_, way_.seller)) {
             skip_stage(is_provided_ ? Kind::kOwnProcess : Kind::kProcess, wire::PROCESSED);
-        } else if (asset_.desensitised()) {
-            rehearsal_.done(Kind::kDesensitise);
-        } else {
-            rehearsal_.assume({.kind = Kind::kDesensitise, .by = {way_.seller}},
-                              [&](wire::AssetRecord& asset) {
-                                  asset.set_stage(std::max(asset.stage(), wire::PROCESSED));
-                                  asset.set_desensitised(true);
-                                  contracts::reopen_reviews(asset, question_.block.time);
-                              });
         }
     }
 
     // Returns the least price that the owners have set.
     wire::Money find_dues() {
-        wire::Money least;
         if (grant_.empty()) {
-            return least;
+            return {};
         }
         const ReadView& state = rehearsal_.scratch();
         const auto stakes = contracts::stakes_in(state, code_, grant_);
@@ -291,13 +282,7 @@ class SellerSteps {
             }
         }
         way_.dues.erase(way_.seller);
-        for (const auto& stake : stakes) {
-            if (stake.terms &&
-                contracts::amount_of(stake.terms->price_min()) > contracts::amount_of(least)) {
-                least = stake.terms->price_min();
-            }
-        }
-        return least;
+        return least_price_of(stakes);
     }
 
     [[nodiscard]] wire::CreateListing planned_listing(const wire::Money& least_price) const {
@@ -391,7 +376,10 @@ class SellerSteps {
                     ? "sanquan provide FILE --asset " + code_ + " --open"
                     : "sanquan asset channel --asset " + code_ + " --channel CHANNEL_OPEN"));
         }
-        ways.push_back(contracts::fact("operation", "process_asset"));
+        ways.push_back(rehearsal_.now().has(contracts::Change::kProvision)
+                           ? contracts::fact("command", "sanquan sell PRODUCT-FILE --from " +
+                                                            code_ + " --price PRICE --term TERM")
+                           : contracts::fact("operation", "process_asset"));
         return ways;
     }
 

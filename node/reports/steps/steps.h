@@ -43,6 +43,7 @@ struct Step {
     // A requirement of the policy brings its own words and signers.
     wire::Text sentence = {};
     std::vector<std::string> roles = {};
+    std::string form = {};
 };
 
 // The listing that the seller has in mind. The rehearsal makes up whatever is empty.
@@ -52,6 +53,7 @@ struct Intent {
     std::uint64_t term_ms = 0;
     std::vector<std::string> purposes = {};
     std::string exchange = {};
+    std::string provider = {};             // that desensitises a product
     std::optional<ProvisionWay> way = {};  // instead of a listing, until the owners have stated one
 };
 
