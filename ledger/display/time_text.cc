@@ -166,8 +166,12 @@ std::string rough_duration_text(std::uint64_t duration_ms, bool chinese) {
 std::optional<std::uint64_t> parse_duration_ms(std::string_view text) {
     const std::string_view digits = text.substr(0, text.find_first_not_of("0123456789"));
     const auto count = parse_whole<std::uint64_t>(digits);
-    const auto* unit = std::ranges::find(kTimeUnits, text.substr(digits.size()), &TimeUnit::typed);
-    if (!count || unit == kTimeUnits.end() ||
+    // Years differ in length, so they may be typed, but are shown as days.
+    static constexpr TimeUnit kTypedYear{"y", "", "", 365 * kMsPerDay};
+    const std::string_view typed = text.substr(digits.size());
+    const auto* listed = std::ranges::find(kTimeUnits, typed, &TimeUnit::typed);
+    const TimeUnit* unit = listed == kTimeUnits.end() ? &kTypedYear : listed;
+    if (!count || unit->typed != typed ||
         *count > std::numeric_limits<std::uint64_t>::max() / unit->length_ms) {
         return std::nullopt;
     }
