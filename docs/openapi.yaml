@@ -2863,13 +2863,42 @@ paths:
         "403": {$ref: "#/components/responses/Problem"}
         "404": {$ref: "#/components/responses/Problem"}
         "429": {$ref: "#/components/responses/Problem"}
+  /v1/tenders:
+    get:
+      operationId: listTenders
+      tags: [policy]
+      summary: Tenders for franchises, with their results
+      description: Everybody sees a tender and its winner. A bid is shown to its bidder, the organiser and auditors.
+      security: [{}, {challenge: []}, {certificate: []}]
+      parameters:
+        - {name: id, in: query, description: "Only this tender, with its bids", schema: {type: string}}
+        - {$ref: "#/components/parameters/Cursor"}
+        - {$ref: "#/components/parameters/Limit"}
+      responses:
+        "200":
+          description: A page of tenders, in the order of their ids
+          content:
+            application/json:
+              schema:
+                title: TenderPage
+                type: object
+                required: [tenders, stamp]
+                properties:
+                  tenders: {type: array, items: {$ref: "#/components/schemas/Tender"}}
+                  next_cursor: {type: string}
+                  stamp: {$ref: "#/components/schemas/Stamp"}
+        "400": {$ref: "#/components/responses/Problem"}
+        "401": {$ref: "#/components/responses/Problem"}
+        "404": {$ref: "#/components/responses/Problem"}
+        "429": {$ref: "#/components/responses/Problem"}
+        "504": {$ref: "#/components/responses/Problem"}
   /v1/records:
     get:
       operationId: listRecords
       tags: [ledger]
       summary: Any record of the state that the caller may read
       description: |
-        Tenders, proposals, mandates, negotiations, objections, freezes, rule parameters and all else that has no path of its
+        Proposals, mandates, negotiations, objections, freezes, rule parameters and all else that has no path of its
         own; docs/reference/data-on-disk.md lists the keys. `key` names one record, or with a slash at its end all below it, of which
         the answer holds those that the caller may read. Who may is said at /v1/proofs/state, which proves the same records.
       security: [{}, {challenge: []}, {certificate: []}]
@@ -4151,6 +4180,40 @@ components:
         answered_ms: {$ref: "#/components/schemas/Number64"}
         answer_reason: {type: string}
         approval: {type: array, items: {$ref: "#/components/schemas/Operation"}, description: "For the provider, while the application is open: what to sign to approve it"}
+    Tender:
+      type: object
+      required: [id, terms, organiser, opened_ms, stage, bid_count]
+      properties:
+        id: {type: string}
+        terms: {$ref: "#/components/schemas/OpenTender"}
+        organiser: {type: string}
+        opened_ms: {$ref: "#/components/schemas/Number64"}
+        stage: {$ref: "#/components/schemas/TenderStage"}
+        bid_count: {type: integer, minimum: 0}
+        award_ends_ms: {$ref: "#/components/schemas/Number64"}
+        winner: {type: string}
+        reason: {type: string, description: of the award or the cancellation}
+        franchise: {$ref: "#/components/schemas/FranchiseRecord"}
+        may_decide: {type: boolean, description: "The caller is the organiser, or may stand in for it."}
+        own_bid: {$ref: "#/components/schemas/TenderBid"}
+        bids:
+          type: array
+          description: With `id`, up to 5,000 bids that the caller may read. The lowest price comes first, and sealed bids last.
+          items: {$ref: "#/components/schemas/TenderBid"}
+    TenderStage:
+      type: string
+      description: A void tender has no bid, or the time for its award has passed.
+      enum: [notice, bidding, revealing, deciding, void, awarded, cancelled]
+    TenderBid:
+      type: object
+      required: [bidder, commitment, submitted_ms, revealed, proposal]
+      properties:
+        bidder: {type: string}
+        commitment: {$ref: "#/components/schemas/Hex"}
+        submitted_ms: {$ref: "#/components/schemas/Number64"}
+        revealed: {type: boolean}
+        price: {$ref: "#/components/schemas/Money"}
+        proposal: {$ref: "#/components/schemas/Hex", description: "The fingerprint of the bid documents, once it is revealed"}
     DataHolder:
       description: The owners' consent that one party has the file
       type: object

@@ -55,6 +55,8 @@ void add_all_commands(Subcommand& app, Context& context) {
     add_stop_queries(app, context);
     add_row_queries(app, context);
     add_row_proposals(app, context);
+    add_tender_queries(app, context);
+    add_bid_commands(app, context);
     add_franchise_commands(app, context);
     add_commitment_commands(app, context);
     add_proposal_query(app, context);

@@ -14,7 +14,7 @@ constexpr std::uint64_t kReminderLeadMs = 3 * 86'400'000ULL;
 
 constexpr auto kDecidedBySilence =
     std::to_array<std::string_view>({"accept", "check-copy", "deposit-ends", "judge-answer",
-                                     "refer", "ruling", "appeal", "revoked"});
+                                     "refer", "ruling", "appeal", "revoked", "reveal"});
 
 }  // namespace
 

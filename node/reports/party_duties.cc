@@ -1,4 +1,4 @@
-// Signatures, votes and bids that are awaited, and powers that end.
+// Signatures and votes that are awaited, and powers that end.
 #include <algorithm>
 #include <optional>
 
@@ -11,7 +11,6 @@
 #include "contracts/parties/recovery.h"
 #include "contracts/parties/roles.h"
 #include "contracts/team/commitment_kinds.h"
-#include "contracts/tenders/tender.h"
 #include "ledger/crypto/digest.h"
 #include "ledger/model/asset_code.h"
 #include "ledger/model/role_key.h"
@@ -21,6 +20,7 @@
 #include "node/reports/commitments.h"
 #include "node/reports/proposal_words.h"
 #include "node/reports/steps/desensitising_steps.h"
+#include "node/reports/tenders.h"
 
 namespace sanquan::reports {
 namespace {
@@ -177,41 +177,6 @@ void add_freeze(Agenda& agenda, const std::string& subject, const wire::FreezeRe
     }
 }
 
-void add_tender(Agenda& agenda, const std::string& id, const wire::TenderRecord& tender) {
-    if (tender.status() != wire::TENDER_OPEN || agenda.now_ms < tender.terms().reveal_ends_ms()) {
-        return;
-    }
-    const contracts::Context& now = agenda.source.context;
-    const std::uint64_t ends_ms = now.has(contracts::Change::kTendersEnd)
-                                      ? award_deadline(agenda.state, now, tender).value
-                                      : 0;
-    const bool is_void = tender.bids() == 0 || (ends_ms != 0 && agenda.now_ms >= ends_ms);
-    std::set<std::string> offices = agenda.authorities_of(tender.terms().sector());
-    offices.insert({tender.organiser(), agenda.governance.informatisation_authority()});
-    for (const std::string& office : offices) {
-        // SECURITY: only an office that has not bid stands in, and who has bid is secret.
-        const Bytes key = office == tender.organiser() ? keys::tender(id) : keys::bid(id, office);
-        if (require_organiser(agenda.state, agenda.as(office), id, tender).passed()) {
-            agenda.add(is_void ? Duty::kCloseTender : Duty::kAward, office, {key, id, {}, ends_ms});
-        }
-    }
-}
-
-void add_bid(Agenda& agenda, const std::string& path, const wire::BidRecord& bid) {
-    if (bid.revealed()) {
-        return;
-    }
-    const std::string id = path.substr(0, path.find('/'));
-    const std::string bidder = path.substr(id.size() + 1);
-    const auto tender =
-        contracts::load_existing<wire::TenderRecord>(agenda.state, keys::tender(id));
-    const auto& terms = tender.terms();
-    if (tender.status() == wire::TENDER_OPEN && terms.bids_close_ms() <= agenda.now_ms &&
-        agenda.now_ms < terms.reveal_ends_ms()) {
-        agenda.add(Duty::kReveal, bidder, {keys::bid(id, bidder), id, {}, terms.reveal_ends_ms()});
-    }
-}
-
 void add_franchise(Agenda& agenda, const std::string& id, const wire::FranchiseRecord& franchise) {
     if (!agenda.ends_soon(franchise.valid_until_ms())) {
         return;
@@ -279,8 +244,7 @@ Status add_party_duties(Agenda& agenda) {
     SANQUAN_TRY(add_each(agenda, "draft/", add_draft));
     SANQUAN_TRY(add_each(agenda, "proposal/", add_proposal));
     SANQUAN_TRY(add_each(agenda, "freeze/", add_freeze));
-    SANQUAN_TRY(add_each(agenda, "tender/", add_tender));
-    SANQUAN_TRY(add_each(agenda, "bid/", add_bid));
+    SANQUAN_TRY(add_tender_duties(agenda));
     SANQUAN_TRY(add_each(agenda, "franchise/", add_franchise));
     SANQUAN_TRY(add_each(agenda, "mandate/", add_mandate));
     if (agenda.asks_about(agenda.governance.informatisation_authority())) {

@@ -225,7 +225,7 @@ def read_everything(api, market):
             "/v1/journal", "/v1/journal?format=csv", f"/v1/statement?party={cast.BUYER}", "/v1/time/2026-01-01",
             "/v1/changes?limit=3", "/v1/changes?own=true", f"/v1/changes?from={height}&types=asset,balance",
             "/v1/deals", "/v1/reports/alerts", "/v1/alerts", "/v1/alert-cases", "/v1/reports/market-trend", "/v1/journal?format=words",
-            "/v1/reports/custody", "/v1/reports/reconciliation",
+            "/v1/tenders", "/v1/reports/custody", "/v1/reports/reconciliation",
             *(f"/v1/books/{book}?party={cast.BUYER}" for book in ("statement", "invoices", "month")),
             "/v1/status", "/v1/checkpoints", "/v1/genesis", "/v1/genesis?format=binary", "/healthz", "/metrics",
             "/readyz", "/v1/evidence"):

@@ -340,14 +340,30 @@ def market(cli):
 
 
 def bids(cli):
-    opening = dict(zip(*[iter(cli.printed("tender", "reveal")[2:])] * 2))
-    amount, currency = opening["--price"].split(":")
-    sealed = cli.answer(["bid-commitment", "--tender", cli.ids["TENDER"], "--bidder", opening["--as"], "--amount",
-                         amount, "--currency", currency, "--proposal", opening["--proposal"], "--salt",
-                         opening["--salt"]])["commitment"]
-    printed = dict(zip(*[iter(cli.printed("tender", "bid")[2:])] * 2))
-    cli.when_due("tender", "bid", **{printed["--commitment"]: sealed})
+    """The platform lets the program keep its salt, and the exchange seals its bid by hand, as released scripts do."""
+    documents = cli.network.directory / "bid.pdf"
+    documents.write_text("our plan", encoding="utf-8")
+    tender, paper = ["--tender", cli.ids["TENDER"]], ["--proposal", "ab" * 32]
+
+    def refused(code, command, *words, who="platform-company"):
+        answer = cli.answer(["tender", command, *tender, *words, "--as", who])
+        expect(f"{command} gives {code}, and sends nothing: {answer}", answer.get("error", {}).get("code") == code)
+
+    for price in ("900000:CNY", "0.00:CNY"):
+        refused("BAD_AMOUNT", "bid", "--price", price, "--file", str(documents))
+    sealed = cli.answer(["bid-commitment", *tender, "--bidder", "data-exchange", "--amount", "950000.00", *paper])
+    cli.when_due("tender", "bid", **{"bid.pdf": str(documents)})
+    cli.network.cli("tender", "bid", *tender, "--commitment", sealed["commitment"], "--as", "data-exchange")
+    refused("BID_EXISTS", "bid", "--price", "1.00:CNY", "--file", str(documents))
+    refused("REVEAL_NOT_OPEN", "reveal")
     cli.when_due("tender", "reveal")
+    kept = next((cli.network.root / "bids").iterdir())
+    expect("only its owner reads a bid file", kept.stat().st_mode & 0o077 == 0)
+    refused("BID_MISMATCH", "reveal", "--from", str(kept), who="data-exchange")
+    cli.network.cli("tender", "reveal", *tender, "--price", "950000.00:CNY", *paper, "--salt", sealed["salt"], "--as", "data-exchange")
+    shown = cli.answer(["tender", "show", *tender, "--file", str(documents), "--as", "sector-authority"])
+    expect(f"the lowest comes first: {shown}", [bid["price"]["amount"] for bid in shown["bids"]] == ["90000000", "95000000"])
+    expect("the documents are the platform's", [one["bidder"] for one in shown["documents"]] == ["X-PLATFORM-COMPANY"])
     cli.when_due("tender", "award")
 
 

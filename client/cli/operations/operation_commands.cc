@@ -157,7 +157,9 @@ void add_field(Subcommand* app, const Context& context, const std::shared_ptr<Ty
         app->add_flag_callback(flag, [typed, index] { typed->fields.flags[index] = 1; }, about);
         return;
     }
-    auto* option = app->add_option(field.positional ? std::string(field.flag) + ',' + flag : flag,
+    const std::string names =
+        field.former_flag.empty() ? flag : flag + ",--" + std::string(field.former_flag);
+    auto* option = app->add_option(field.positional ? std::string(field.flag) + ',' + names : names,
                                    typed->fields.values[index], about);
     option->expected(1, is_list(field.kind) ? 1'000 : 1)
         ->allow_extra_args(false)  // else CLI11 takes "[text]" for a list and drops its brackets

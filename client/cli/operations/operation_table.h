@@ -41,8 +41,9 @@ struct FieldFlag {
     bool required = false;
     const char* about = "";
     const char* about_zh = "";
-    std::string_view otherwise = "";  // the value when the flag is not given
-    bool positional = false;          // the value may also stand without its flag
+    std::string_view otherwise = "";    // the value when the flag is not given
+    bool positional = false;            // the value may also stand without its flag
+    std::string_view former_flag = "";  // a released name that still works
 };
 
 struct OperationCommand {

@@ -105,8 +105,9 @@ Status commit_bid(Context& context, const BidFlags& flags) {
     SANQUAN_TRY(from_json(opening, reveal));
     const Digest commitment = bid_commitment(profile->chain, bidder, reveal);
     show(context, {{"commitment", commitment.hex()}, {"salt", salt}},
-         context.say("commitment {0}\nsalt, to be kept until the reveal {1}\n",
-                     "承诺值 {0}\n盐值（请保存至开标） {1}\n", commitment.hex(), salt));
+         context.say("commitment {0}\nsalt, to be kept until the reveal {1}\nsealed price {2}\n",
+                     "承诺值 {0}\n盐值（请保存至开标） {1}\n密封的报价 {2}\n", commitment.hex(),
+                     salt, context.directory().money(price.amount.to_string(), price.currency)));
     return {};
 }
 

@@ -46,6 +46,8 @@ class TitleSearch {
                 return add_listings(kind);
             case Titled::kOrder:
                 return add_orders();
+            case Titled::kTender:
+                return add_tenders();
             case Titled::kCase:
                 SANQUAN_TRY(add_listings(kind));
                 break;
@@ -160,6 +162,21 @@ class TitleSearch {
                              &api::OrderPage::orders, take));
         }
         return {};
+    }
+
+    // A tender that is held again usually keeps its title, and the running one is meant.
+    Status add_tenders() {
+        return read("/v1/tenders?", &api::TenderPage::tenders, [&](const api::Tender& hit) {
+            using enum api::TenderStage;
+            if (!is_wanted(hit.terms().title())) {
+                return;
+            }
+            const Rank rank = hit.stage() == kAwarded ? Rank::kOther : Rank::kPreferred;
+            add(hit.stage() == kCancelled ? Rank::kEnded : rank, hit.id(), hit.terms().title(),
+                {context_.directory().organisation(hit.organiser()),
+                 context_.directory().sector(hit.terms().sector()),
+                 date_text({hit.opened_ms()}, context_.zone)});
+        });
     }
 
     // A match is the only one only if the list was read to its end.

@@ -1,4 +1,4 @@
-// Finds the assets, listings or orders that have a title, among the records that the caller may read.
+// Finds the assets, listings, orders or tenders that have a title, among the records that the caller may read.
 #pragma once
 
 #include <cstdint>
@@ -20,6 +20,7 @@ enum class Titled : std::uint8_t {
     kApprovedListing,
     kCase,  // a listing that waits for the caller's exchange, or otherwise an asset
     kOrder,
+    kTender,
 };
 
 struct TitleMatch {

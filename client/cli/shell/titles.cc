@@ -54,6 +54,7 @@ constexpr TitleSlot kTitleSlots[] = {
     {"product", "asset", Titled::kOwnAsset},
     {"order", "refund", Titled::kOrder},
     {"order", "trade", Titled::kOrder},
+    {"tender", "tender", Titled::kTender},
     {"cases", "approve", Titled::kCase, TitleForm::kOrFile},
     {"file", "inspect", Titled::kAsset, TitleForm::kOrFile},
     {"subject", "trace", Titled::kAsset, TitleForm::kOrFile},
@@ -74,13 +75,13 @@ const TitleSlot* title_slot_of(const CLI::App& command, const CLI::Option& optio
 }
 
 // The buyers' commands are not among these: they ask when they have shown the terms (Context::has_open_match).
-// `sell`, `provide` and `publish` move no money, and show what they sign.
+// `sell`, `provide` and `publish` move no money, and show what they sign. Only an authority can give a tender a namesake.
 bool signs_at_once(const CLI::App& command) {
     const std::string path = command_path(command);
     return path == "approve" || path == "inspect" || path == "case open" ||
            path == "invoices vat" || path == "meters close" ||
            (path != "sell" && path != "provide" && path != "publish" &&
-            command.get_option_no_throw("--also") != nullptr);
+            !path.starts_with("tender ") && command.get_option_no_throw("--also") != nullptr);
 }
 
 // A mistyped id counts too, so that the command says what is wrong with it.
@@ -124,7 +125,8 @@ class TitleReader {
             slot.form == TitleForm::kPrefixed ? typed.substr(0, typed.find('/') + 1) : "";
         const std::string title = typed.substr(prefix.size());
         const bool may_be_file = slot.form == TitleForm::kOrFile;
-        if (is_shaped_like_id(title) || (may_be_file && names_local_file(title)) ||
+        if (is_shaped_like_id(title) || (slot.kind == Titled::kTender && title.starts_with("T-")) ||
+            (may_be_file && names_local_file(title)) ||
             (slot.form == TitleForm::kPrefixed && prefix != "asset/" && prefix != "listing/")) {
             return typed;
         }
@@ -154,6 +156,8 @@ class TitleReader {
         const char* search = "market search";
         if (kind == Titled::kOrder) {
             search = "trade list";
+        } else if (kind == Titled::kTender) {
+            search = "tender list";
         } else if (kind == Titled::kAsset || kind == Titled::kOwnAsset) {
             search = "asset search";
         }
@@ -216,7 +220,7 @@ void offer_titles_of(CLI::App& command, const Context& context) {
                 slot->form == TitleForm::kPrefixed
                     ? context.say("{0}; also asset/TITLE or listing/TITLE",
                                   "{0}；也可填 asset/名称 或 listing/名称", about)
-                    : context.say("{0}; a title works too", "{0}；可用产品名称代替", about));
+                    : context.say("{0}; a title works too", "{0}；可用名称代替", about));
         }
     }
     if (takes_title && signs_at_once(command) && command.get_option_no_throw("--yes") == nullptr) {

@@ -169,6 +169,7 @@ Result<std::unique_ptr<Router>> make_router(LedgerService& ledger, AdmissionGate
     add_team_routes(*router, context);
     add_membership_routes(*router, context);
     add_journal_routes(*router, context);
+    add_tender_routes(*router, context);
     add_record_routes(*router, context);
     add_report_routes(*router, context);
     add_books_routes(*router, context);

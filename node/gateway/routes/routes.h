@@ -49,6 +49,7 @@ void add_party_routes(Router& router, const RouteContextPtr& context);
 void add_team_routes(Router& router, const RouteContextPtr& context);
 void add_membership_routes(Router& router, const RouteContextPtr& context);
 void add_journal_routes(Router& router, const RouteContextPtr& context);
+void add_tender_routes(Router& router, const RouteContextPtr& context);
 void add_record_routes(Router& router, const RouteContextPtr& context);
 void add_report_routes(Router& router, const RouteContextPtr& context);
 void add_books_routes(Router& router, const RouteContextPtr& context);

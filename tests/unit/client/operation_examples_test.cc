@@ -342,7 +342,8 @@ TEST_CASE("operations without a command in the table have a document", "[cli][ex
               "make_statement", "process_asset",      "restart_ledger",   "open_custody",
               "book_line",      "resolve_line",       "register_account", "request_payout",
               "file_payouts",   "end_payout",         "close_bank_day",   "correct_credit",
-              "set_vat",        "record_invoice",     "void_invoice",     "keep_commitments"});
+              "set_vat",        "record_invoice",     "void_invoice",     "keep_commitments",
+              "submit_bid",     "reveal_bid"});
     CHECK_FALSE(example_document("no_such_operation"));
 }
 

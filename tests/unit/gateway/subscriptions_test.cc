@@ -125,6 +125,10 @@ TEST_CASE("the steps lead to a provision as their table says", "[gateway][provis
     run_route_table("provision_steps.table");
 }
 
+TEST_CASE("tenders are shown and announced as their table says", "[gateway][tender]") {
+    run_route_table("tenders.table");
+}
+
 TEST_CASE("the routes answer hosts and reviewers as their table says", "[gateway][hosting]") {
     run_route_table("hosting.table");
 }
