@@ -355,6 +355,8 @@ paths:
                       authority_decides: {type: string, description: "The command by which an authority decides"}
                   consented_copies: {type: array, items: {type: string}, description: "For members: the copies that the owners consented to"}
                   officer_must_sign: {type: string, description: "For members: the responsible officer that the registration named, until it signs `officer-acceptance`"}
+                  api_routes: {type: array, description: "For members: what the offices review of an API", items: {$ref: "#/components/schemas/StatedRoute"}}
+                  routes_seen: {$ref: "#/components/schemas/Hex32", description: "for the field seen of a review that covers these routes"}
                   review:
                     title: OpenReview
                     description: For an office whose review of the asset is open, and for exchanges
@@ -766,6 +768,7 @@ paths:
         - {name: provider, in: query, description: "who desensitises a product; default: the one that was asked last", schema: {type: string}}
         - {name: price, in: query, description: "minor units and currency, such as 50000:CNY", schema: {type: string}}
         - {name: way, in: query, description: "Shows the steps to this provision instead of a sale, until the owners have stated one", schema: {type: string, enum: [open, application, shared]}}
+        - {name: calls, in: query, description: "the listing sells calls, so no file must be deliverable", schema: {type: boolean}}
         - {name: term_ms, in: query, description: "of a licence", schema: {type: integer, format: int64, minimum: 0}}
         - {name: purpose, in: query, description: "separated by commas", schema: {type: string}}
         - {name: exchange, in: query, schema: {type: string}}
@@ -3576,6 +3579,20 @@ components:
             zh: {type: string}
             facts: {type: array, items: {$ref: "#/components/schemas/Fact"}}
             would_pass: {type: array, items: {$ref: "#/components/schemas/Fact"}}
+    StatedRoute:
+      type: object
+      description: A statement api-route
+      required: [statement, seller, name, method, target, about, parameters, answer, reviewed]
+      properties:
+        statement: {type: string}
+        seller: {type: string}
+        name: {type: string}
+        method: {type: string}
+        target: {type: string, description: "the fingerprint of its path at the seller's service"}
+        about: {type: string}
+        parameters: {type: string, description: "their names"}
+        answer: {type: string, description: "an example, or empty"}
+        reviewed: {type: boolean}
     AssetSteps:
       type: object
       required: [code, title, owners, asset, steps]
@@ -3630,6 +3647,8 @@ components:
         listing_record: {$ref: "#/components/schemas/ListingRecord"}
         plan: {$ref: "#/components/schemas/Plan", description: "Of that listing"}
         series: {$ref: "#/components/schemas/Series", description: "in an office's case"}
+        api_routes: {type: array, description: "For members. It is empty if calls over public data lack their statements.", items: {$ref: "#/components/schemas/StatedRoute"}}
+        routes_seen: {$ref: "#/components/schemas/Hex32", description: "for the field seen of a review that covers these routes"}
         seen: {$ref: "#/components/schemas/Hex32", description: "for the field seen of an office's decision"}
         stamp: {$ref: "#/components/schemas/Stamp"}
     ReceiptSummary:
@@ -4109,6 +4128,7 @@ components:
           required: [effective_status, offer]
           properties:
             effective_status: {type: string, enum: [OPEN, ENDED, CLOSED], description: "ENDED: its time or its calls are used up"}
+            route_targets: {type: object, additionalProperties: {type: string}, description: "In /v1/access: the fingerprint of each stated route's path, which is empty until its review"}
             offer: {$ref: "#/components/schemas/CallOffer"}
     Listing:
       description: "A listing as the rules see it now (docs/reference/queries.md)"

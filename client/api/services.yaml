@@ -62,6 +62,7 @@ components:
         description: {type: string}
         body_type: {type: string}
         body_example: {type: string}
+        success: {type: string}
         parameters: {type: array, items: {$ref: "#/components/schemas/PublishedParameter"}}
     PublishedParameter:
       type: object

@@ -115,6 +115,16 @@ class NodeMeterLedger final : public MeterLedger {
                           has_served_api(folder_, asset)};
     }
 
+    [[nodiscard]] bool is_as_reviewed(const api::Meter& meter, const std::string& name,
+                                      const ServedRoute& route) const {
+        const auto targets = meter.route_targets();
+        if (!targets.contains(name) || targets.of(name) == route_fingerprint(route)) {
+            return true;
+        }
+        log_.warn(meter.asset(), {Code::kRouteNotReviewed, name});
+        return false;
+    }
+
     // SECURITY: the seller's file may name more routes than this buyer's listing offers.
     [[nodiscard]] Result<ServedApi> offered_api(const AccessAnswer& access) const {
         const std::string asset = access.meter.asset();
@@ -122,7 +132,8 @@ class NodeMeterLedger final : public MeterLedger {
         auto known = std::exchange(api.routes, {});
         for (const auto& offered : access.meter.offer().routes()) {
             const auto route = known.find(offered.name());
-            if (route != known.end() && route->second.method == offered.method()) {
+            if (route != known.end() && route->second.method == offered.method() &&
+                is_as_reviewed(access.meter, route->first, route->second)) {
                 api.routes.insert(*route);
             }
         }

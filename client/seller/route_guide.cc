@@ -26,6 +26,7 @@ constexpr std::array kParameterTexts{std::pair{"name", &RouteParameter::name},
                                      std::pair{"example", &RouteParameter::example},
                                      std::pair{"default", &RouteParameter::usual}};
 constexpr std::array kGuideTexts{std::pair{"description", &RouteGuide::description},
+                                 std::pair{"success", &RouteGuide::success},
                                  std::pair{"body_type", &RouteGuide::body_type},
                                  std::pair{"body_example", &RouteGuide::body_example}};
 
@@ -128,6 +129,7 @@ RouteGuides read_route_guides(const boost::json::object& document) {
         guide.description = route.description();
         guide.body_type = route.body_type();
         guide.body_example = route.body_example();
+        guide.success = route.success();
         for (const auto& shown : route.parameters()) {
             RouteParameter& parameter = guide.parameters.emplace_back();
             parameter.name = shown.name();

@@ -36,6 +36,7 @@ struct RouteGuide {
     std::vector<RouteParameter> parameters;
     std::string body_type;
     std::string body_example;
+    std::string success = {};  // `serve` takes it from the API's own file
 
     // It adds the parameter if it is new.
     RouteParameter& parameter(const std::string& name, const std::string& place);

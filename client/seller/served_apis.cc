@@ -15,6 +15,7 @@
 #include "ledger/base/text.h"
 #include "ledger/codec/invisible_cause.h"
 #include "ledger/codec/toml_parser.h"
+#include "ledger/crypto/digest.h"
 #include "ledger/display/time_text.h"
 
 namespace sanquan::seller {
@@ -61,12 +62,12 @@ std::vector<std::string> served_api_assets(const fs::path& folder) {
 bool read_api_key(std::string_view key, const toml::node& node, ApiText& text) {
     const auto* known = std::ranges::find(kApiKeys, key, &ApiKey::first);
     const auto* list = std::ranges::find(kApiLists, key, &ApiList::first);
-    if (key == "routes" && node.is_table()) {
+    if ((key == "routes" || key == "success") && node.is_table()) {
+        auto& table = key == "routes" ? text.routes : text.success;
         for (const auto& [name, route] : *node.as_table()) {
-            text.routes[std::string(name.str())] = route.value_or(std::string());
+            table[std::string(name.str())] = route.value_or(std::string());
         }
-        return std::ranges::none_of(text.routes,
-                                    [](const auto& one) { return one.second.empty(); });
+        return std::ranges::none_of(table, [](const auto& one) { return one.second.empty(); });
     }
     if (key == "allow_cut_answers" && node.is_boolean()) {
         text.allow_cut_answers = node.value<bool>();
@@ -169,6 +170,9 @@ Status read_api_routes(const ApiText& text, const std::string& base, ServedApi& 
         }
         SANQUAN_TRY_ASSIGN(auto path, read_api_path(base, rest));
         api.routes[name] = known.emplace_back(ServedRoute{method, std::move(path)});
+        if (const std::string mark = text.success_of(name); !mark.empty()) {
+            SANQUAN_TRY_ASSIGN(api.routes[name].success, SuccessMark::parse(mark));
+        }
     }
     for (const std::string& unsold : text.unsold_paths) {
         auto path = read_api_path(base, unsold);
@@ -190,6 +194,12 @@ Status read_api_routes(const ApiText& text, const std::string& base, ServedApi& 
 }
 
 Status read_api_answers(const ApiText& text, ServedApi& api) {
+    for (const auto& [name, mark] : text.success) {
+        if (name != kEveryRoute && !text.routes.contains(name)) {
+            return fail(Code::kBadApi,
+                        fmt::format("a mark of success names the unknown route '{}'", name));
+        }
+    }
     if (!std::ranges::all_of(text.answer_headers, client::may_pass_to_buyer)) {
         return fail(Code::kBadApi,
                     "answer_headers takes names of headers, but none that steers a connection, a "
@@ -209,6 +219,16 @@ Status read_api_answers(const ApiText& text, ServedApi& api) {
 }
 
 }  // namespace
+
+std::string ApiText::success_of(const std::string& route) const {
+    const auto mark = success.find(success.contains(route) ? route : kEveryRoute);
+    return mark == success.end() || mark->second == kNoSuccessMark ? "" : mark->second;
+}
+
+std::string route_fingerprint(const ServedRoute& route) {
+    const std::vector<std::string> blanks(route.path.names().size(), "{}");
+    return hash(HashAlgorithm::kSha256, {route.method, " ", route.path.fill(blanks)}).hex();
+}
 
 bool has_served_api(const fs::path& folder, const std::string& asset) {
     std::error_code absent;
@@ -308,6 +328,10 @@ Status save_api_text(const fs::path& folder, const std::string& asset, const Api
     content += "\n[routes]\n";
     for (const auto& [name, route] : text.routes) {
         content += client::toml_quoted(name) + " = " + client::toml_quoted(route) + '\n';
+    }
+    content += text.success.empty() ? "" : "\n[success]\n";
+    for (const auto& [name, mark] : text.success) {
+        content += client::toml_quoted(name) + " = " + client::toml_quoted(mark) + '\n';
     }
     SANQUAN_TRY(make_private_folder(folder / kApisFolder));
     return replace_file(api_file(folder, asset), content);

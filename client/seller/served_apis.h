@@ -15,6 +15,9 @@
 namespace sanquan::seller {
 
 constexpr std::string_view kApisFolder = "apis";
+// In the table of success marks: the key for all other routes, and the value for a route without a mark.
+constexpr const char* kEveryRoute = "*";
+constexpr const char* kNoSuccessMark = "none";
 
 // As it is written. Relative files count from the folder apis.
 struct ApiText {
@@ -25,9 +28,13 @@ struct ApiText {
     std::map<std::string, std::string> routes;  // "METHOD /PATH" by name
     // Whether an answer with neither a length nor chunks is sold. Files of earlier releases do not say, which allows it.
     std::optional<bool> allow_cut_answers = false;
-    std::vector<std::string> unsold_paths = {};    // to which no path parameter may lead
-    std::vector<std::string> answer_headers = {};  // that pass besides the usual ones
-    std::vector<std::string> public_links = {};    // beginnings of links that pass unchanged
+    std::vector<std::string> unsold_paths = {};       // to which no path parameter may lead
+    std::vector<std::string> answer_headers = {};     // that pass besides the usual ones
+    std::vector<std::string> public_links = {};       // beginnings of links that pass unchanged
+    std::map<std::string, std::string> success = {};  // "MEMBER=VALUE" by the route's name
+
+    // Empty if the status alone decides.
+    [[nodiscard]] std::string success_of(const std::string& route) const;
 
     bool operator==(const ApiText&) const = default;
 };
@@ -40,6 +47,9 @@ std::size_t count_served_apis(const std::filesystem::path& folder);
 Result<ApiText> load_api_text(const std::filesystem::path& folder, const std::string& asset);
 // Checks the text, and reads the seller's secret headers. kBadApi.
 Result<ServedApi> open_api(const std::filesystem::path& folder, const ApiText& text);
+
+// Stands for the path on the ledger, in hexadecimal. It leaves out the host, so that a service can move.
+std::string route_fingerprint(const ServedRoute& route);
 
 // What the seller should know about its API files, by asset. Reads them all.
 std::multimap<std::string, Error> find_api_warnings(const std::filesystem::path& folder);

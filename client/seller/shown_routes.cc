@@ -98,6 +98,7 @@ Result<ServerResponse> answer_routes(const ServerRequest& request,
         if (is_signed || public_names.contains(name)) {
             shown[name] = std::move(stored[name]);
             shown[name].fit_to(route);
+            shown[name].success = api->success_of(name);
         }
     }
     return ServerResponse{200,

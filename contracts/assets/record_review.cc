@@ -10,6 +10,7 @@
 #include "contracts/core/operations.h"
 #include "contracts/core/rows.h"
 #include "contracts/core/rules.h"
+#include "contracts/policy/api_routes.h"
 #include "contracts/policy/stand_ins.h"
 #include "contracts/rights/as_seen.h"
 #include "contracts/rights/asset_records.h"
@@ -150,8 +151,13 @@ Verdict RecordReviewContract::check(const Preflighted<Operation>& stage, const R
     if (has_ended(asset.status())) {
         return refuse(Code::kAssetEnded, {fact("status", name_of(asset.status()))});
     }
-    SANQUAN_TRY_PASS(
-        require_as_seen(view, stage.context.chain, operation.asset(), operation.seen()));
+    // Earlier programs name the asset without its routes.
+    if (Verdict seen =
+            require_as_seen(view, stage.context.chain, operation.asset(), operation.seen());
+        seen.refused() &&
+        operation.seen() != present_routes_as_seen(view, stage.context, operation.asset()).view()) {
+        return seen;
+    }
     SANQUAN_TRY_PASS(check_term(operation, stage.context, view));
     return stage.context.has(Change::kRuleRows) ? check_review_form(operation, stage.context, view)
                                                 : kPass;

@@ -69,6 +69,7 @@ constexpr auto kRowsOf5 = std::to_array<DefaultRow>({
 constexpr auto kRowsOf6 = std::to_array<DefaultRow>({
 #include "contracts/rows/erasure_6.def"
 #include "contracts/rows/provision_6.def"
+#include "contracts/rows/routes_6.def"
 });
 
 #undef SANQUAN_ENTRY

@@ -56,6 +56,7 @@ constexpr auto kForms = std::to_array<Named>({
 
 // A network may have its own form under the name of these later defaults.
 constexpr auto kLaterForms = std::to_array<Named>({
+    {"api-route", kSell},
     {"application-answer", kSell},
     {"column-promise", kSell},
     {"copy-deletion", kSpend | kSell},

@@ -53,7 +53,7 @@ sanquan_cases(thorough 2
   disk_faults disk_full fifth_validator founded_in_devices four_organisations hostile_clients hostile_peers idle init_asks_peers
   kill_loop killed_trade lost_history lost_logs machine_lost plan_on_several_machines power_cut power_cut_in_catch_up
   pruned_rejoin pruning quorum_lost
-  sealed_kills serve_call_package serve_calls serve_licences serve_limits serve_without_ledger snapshot_after_epochs split_in_half
+  sealed_kills sell_answers serve_call_package serve_calls serve_licences serve_limits serve_without_ledger snapshot_after_epochs split_in_half
   manual_audit_node manual_custody manual_forms manual_sql
   guide_leaves_nothing plan_with_services split_off_one torn_and_flipped two_archives vote_key_behind_program zeroed_sectors)
 

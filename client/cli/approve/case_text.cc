@@ -138,8 +138,31 @@ void add_edition_lines(const Context& context, const OfficeCase& one, LabelledLi
     }
 }
 
+void add_stated_route_lines(const Context& context, const OfficeCase& one, LabelledLines& lines) {
+    if (one.lacks_routes) {
+        lines.add(
+            "warning", "注意",
+            context.say("these routes answer from public data, and no office has reviewed them",
+                        "这些路由基于公共数据应答，但未经主管部门审查"));
+    }
+    for (const api::StatedRoute& route : one.routes) {
+        lines.add("route", "路由",
+                  route.reviewed()
+                      ? context.say("{0} {1}, reviewed", "{0} {1}（已审查）", route.method(),
+                                    route.name())
+                      : context.say("{0} {1}, new or changed", "{0} {1}（新增或有变更）",
+                                    route.method(), route.name()));
+        lines.add("", "", route.about());
+        lines.add("parameters", "参数", route.parameters());
+        lines.add("example answer", "应答示例",
+                  route.answer().empty() ? context.say("the seller has given none", "卖方未提供")
+                                         : route.answer());
+    }
+}
+
 void add_inspection_lines(const Context& context, const OfficeCase& one, LabelledLines& lines) {
-    if (one.asset.content().empty() || one.listing.terms().has_calls()) {
+    if (one.asset.content().empty() || one.listing.terms().has_calls() ||
+        (!one.routes.empty() && !one.inspections.seller)) {
         return;
     }
     wire::Text counted;
@@ -298,10 +321,10 @@ void add_stated_provision_lines(const Context& context, const StatedProvision& p
     lines.add("file", "文件名", provision.file);
 }
 
-// Objections, explained identifiers and an office's own count are reasons to read a case.
+// Routes, objections, explained identifiers and an office's own count are reasons to read a case.
 bool is_routine(const OfficeCase& one) {
     const auto& seller = one.inspections.seller;
-    return one.subject == one.code && one.edition.number() == 0 &&
+    return one.subject == one.code && one.routes.empty() && one.edition.number() == 0 &&
            one.asset.open_objections() == 0 && !one.inspections.office &&
            (!seller || seller->explanations.empty());
 }
@@ -380,6 +403,7 @@ std::string case_lines(const Context& context, const OfficeCase& one, TimeMs unt
     if (one.edition.number() != 0) {
         add_edition_lines(context, one, lines);
     }
+    add_stated_route_lines(context, one, lines);
     add_inspection_lines(context, one, lines);
     if (one.asset.open_objections() > 0) {
         lines.add("objections", "异议",

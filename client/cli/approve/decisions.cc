@@ -12,6 +12,7 @@
 #include "client/support/visible.h"
 #include "ledger/base/limits.h"
 #include "ledger/base/text.h"
+#include "ledger/model/api_route.h"
 #include "ledger/model/asset_as_seen.h"
 
 namespace sanquan::cli {
@@ -29,9 +30,9 @@ std::vector<wire::Operation> asset_operations(const Chain& chain, const OfficeCa
                                               bool names_seen) {
     std::vector<wire::Operation> operations;
     wire::AssetRecord asset = one.asset;
-    const auto seen = [&] {
-        return names_seen ? Bytes(asset_as_seen(chain, asset, one.dataset, one.description).view())
-                          : Bytes();
+    const auto seen = [&](const std::vector<std::string>& routes = {}) {
+        const Digest digest = asset_as_seen(chain, asset, one.dataset, one.description);
+        return names_seen ? Bytes(routes_as_seen(chain, digest, routes).view()) : Bytes();
     };
     const bool approves = answer.choice == Choice::kApprove;
     // The grading goes first, because raising the level ends earlier reviews. The rest then names the new level.
@@ -55,7 +56,7 @@ std::vector<wire::Operation> asset_operations(const Chain& chain, const OfficeCa
         review.set_passed(approves);
         review.set_valid_until_ms(approves ? until.value : 0);
         review.set_reason(answer.reason);
-        review.set_seen(seen());
+        review.set_seen(seen(one.route_statements()));
     }
     if (one.needs_channel && one.provision) {
         operations.push_back(make_provision_answer(one.code, *one.provision, answer));

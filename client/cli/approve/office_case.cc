@@ -13,6 +13,7 @@
 #include "client/support/shell_word.h"
 #include "ledger/base/number.h"
 #include "ledger/codec/json_format.h"
+#include "ledger/model/api_route.h"
 #include "ledger/model/asset_as_seen.h"
 #include "ledger/model/asset_code.h"
 #include "ledger/model/role_key.h"
@@ -123,6 +124,10 @@ Result<std::vector<OfficeCase>> cases_of_entry(const api::AssetSteps& entry) {
     SANQUAN_TRY(from_json(entry.dataset().json(), about.dataset));
     SANQUAN_TRY(from_json(entry.description().json(), about.description));
     about.provision = read_stated_provision(entry);
+    for (const api::StatedRoute& route : entry.api_routes()) {
+        about.routes.push_back(route);
+    }
+    about.lacks_routes = entry.has_api_routes() && about.routes.empty();
     std::vector<OfficeCase> cases{about};
     cases.front().work = read_providers_work(entry);
     for (const api::SaleStep& step : entry.steps()) {
@@ -176,6 +181,12 @@ Status walk_cases(const Context& context, client::LedgerClient& ledger, const st
 
 }  // namespace
 
+std::vector<std::string> OfficeCase::route_statements() const {
+    std::vector<std::string> ids(routes.size());
+    std::ranges::transform(routes, ids.begin(), &api::StatedRoute::statement);
+    return ids;
+}
+
 std::string OfficeCase::name() const {
     Bytes owed;
     for (const json::value& step : step_names(*this)) {
@@ -187,7 +198,8 @@ std::string OfficeCase::name() const {
     const Digest terms =
         hash(HashAlgorithm::kSha256, {encode(listing), encode(plan), encode(edition)});
     // The mark is only a name, so it is the same under every suite.
-    const Digest seen = asset_as_seen(Chain(), asset, dataset, description);
+    const Digest seen = routes_as_seen(Chain(), asset_as_seen(Chain(), asset, dataset, description),
+                                       route_statements());
     const Digest mark = hash(HashAlgorithm::kSha256, {seen.view(), terms.view(), owed});
     return subject + '@' + mark.hex().substr(0, kMarkDigits);
 }
@@ -373,6 +385,12 @@ json::object office_case_json(const OfficeCase& one, TimeMs now) {
     }
     if (one.work) {
         shown["desensitising"] = to_json(one.work->step);
+    }
+    if (!one.routes.empty()) {
+        json::array& routes = shown["api_routes"].emplace_array();
+        for (const api::StatedRoute& route : one.routes) {
+            routes.push_back(route.json());
+        }
     }
     if (one.checks) {
         shown["checks"] = checks_json(*one.checks);

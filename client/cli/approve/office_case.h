@@ -45,6 +45,8 @@ struct OfficeCase {
     TimeMs ripe;                  // the end of the public notice, if the case waits for it
     std::optional<ListingChecks> checks;  // they are no part of the name
     trade::FileInspections inspections;   // nor are these
+    std::vector<api::StatedRoute> routes;
+    bool lacks_routes = false;  // it sells calls over public data, whose routes no office has seen
 
     [[nodiscard]] bool is_edition() const {
         return !extension && subject.find('/') != std::string::npos;
@@ -59,6 +61,7 @@ struct OfficeCase {
     [[nodiscard]] bool is_appeal() const {
         return is_edition() && edition.status() == wire::EDITION_STOPPED;
     }
+    [[nodiscard]] std::vector<std::string> route_statements() const;
     // "SUBJECT@MARK". The mark changes with the case, so that a script can name a case as it was listed.
     [[nodiscard]] std::string name() const;
     // Whether `typed` is that name, or the bare subject.

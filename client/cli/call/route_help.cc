@@ -87,6 +87,10 @@ std::vector<std::string> parameter_row(const Context& context,
 
 std::string route_guide_text(const Context& context, const seller::RouteGuide& guide) {
     std::string text = guide.description.empty() ? "" : visible(guide.description) + '\n';
+    if (!guide.success.empty()) {
+        text += context.say("You pay only for answers with {0}.\n", "仅对 {0} 的应答计费。\n",
+                            visible(guide.success));
+    }
     std::vector<std::vector<std::string>> rows{
         {context.say("parameter", "参数"), context.say("in", "位置"), context.say("type", "类型"),
          context.say("default", "默认值"), context.say("meaning", "说明")}};

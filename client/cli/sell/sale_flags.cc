@@ -62,9 +62,10 @@ void add_sell_options(const Context& context, std::span<const SellOption> option
 SaleOptions typed_options(const TypedOptions& typed) {
     SaleOptions options;
     for (const auto& [member, values] : typed) {
-        const bool has_lines = member == &SaleOptions::route || member == &SaleOptions::example ||
-                               member == &SaleOptions::not_personal ||
-                               member == &SaleOptions::conditions;
+        const bool has_lines =
+            member == &SaleOptions::route || member == &SaleOptions::example ||
+            member == &SaleOptions::example_answer || member == &SaleOptions::success ||
+            member == &SaleOptions::not_personal || member == &SaleOptions::conditions;
         for (const std::string& value : values) {
             (options.*member).append(value, has_lines ? "\n" : ",");
         }

@@ -17,6 +17,7 @@
 #include "client/trade/sell/listing_plan.h"
 #include "client/trade/sell/listing_vat.h"
 #include "client/trade/sell/provision_plan.h"
+#include "client/trade/sell/route_review.h"
 #include "client/trade/sell/sale_quotas.h"
 #include "client/trade/sell/tariff.h"
 #include "ledger/base/amount.h"
@@ -223,6 +224,32 @@ std::string licence_text(const Context& context, const wire::CreateListing& list
     return text;
 }
 
+void add_route_review_lines(const Context& context, const trade::SellingParty& party,
+                            const trade::Sale& sale, PreviewLines& lines) {
+    const auto routes = trade::routes_for_review(party, sale);
+    if (routes.empty()) {
+        return;
+    }
+    lines.emplace_back(
+        context.say("for review", "送审内容"),
+        context.say("these example answers go onto the ledger, where offices and members read them",
+                    "以下应答示例将记入账本，主管部门和各成员机构可见"));
+    for (const trade::RouteForReview& route : routes) {
+        lines.emplace_back(
+            "", route.answer.empty()
+                    ? context.say("  {0}: none; give one with --example-answer {0}=FILE",
+                                  "  {0}：暂无；可用 --example-answer {0}=文件 提供",
+                                  route.offered.name())
+                    : context.say("  {0}: {1}", "  {0}：{1}", route.offered.name(), route.answer));
+    }
+    if (sale.listed) {
+        lines.emplace_back(
+            context.say("pause", "暂停"),
+            context.say("orders and priced calls stop until the offices have reviewed the change",
+                        "主管部门完成本次变更的审查之前，暂停下单和按次计费的调用"));
+    }
+}
+
 PreviewLines api_preview(const Context& context, const trade::Sale& sale,
                          const wire::CallOffer& offer) {
     PreviewLines lines;
@@ -233,6 +260,10 @@ PreviewLines api_preview(const Context& context, const trade::Sale& sale,
             visible(route.name() + " = " +
                     (served == sale.api.routes.end() ? route.method() : served->second) +
                     (route.about().empty() ? "" : "  " + route.about())));
+        if (const std::string mark = sale.api.success_of(route.name()); !mark.empty()) {
+            lines.emplace_back("", visible(context.say("  only answers with {0} are charged",
+                                                       "  仅对 {0} 的应答计费", mark)));
+        }
         if (const auto guide = sale.guides.find(route.name());
             guide != sale.guides.end() && !guide->second.parameters.empty()) {
             lines.emplace_back(
@@ -429,6 +460,7 @@ void add_offer_lines(const Context& context, const trade::SellingParty& party,
     add_plan_lines(context, sale, listing, lines);
     add_end_and_exchange(context, sale, listing, lines);
     std::ranges::move(api_preview(context, sale, listing.calls()), std::back_inserter(lines));
+    add_route_review_lines(context, party, sale, lines);
     lines.emplace_back(context.say("paid to", "收益分配"), split_preview(context, sale, listing));
     lines.emplace_back(context.say("tariff", "收费标准"), tariff_preview(context, sale, listing));
     if (party.has_rules_4 && listing.has_calls() && listing.has_price()) {

@@ -16,6 +16,8 @@ constexpr std::size_t kLinkBaseBytesMax = 128;
 constexpr std::size_t kPassedHeadBytesMax = 12U << 10U;
 constexpr std::size_t kPassedHeadersMax = 64;
 constexpr std::string_view kCodingHeader = "Content-Encoding";
+// Released buyers refuse a free answer with a status of success.
+constexpr unsigned kMarkedFailureStatus = 422;
 
 bool is_status_among(unsigned status, std::initializer_list<unsigned> statuses) {
     return std::ranges::count(statuses, status) > 0;
@@ -115,6 +117,31 @@ Status prepare_notice(const RelayedCall& call, OriginAnswer& answer) {
     return answer.status == 304 && call.wishes.takes_headers ? Status() : tl::unexpected(failure);
 }
 
+const SuccessMark* success_mark_of(const RelayedCall& call) {
+    const auto route = call.api.routes.find(call.route.substr(0, call.route.find('/')));
+    if (route == call.api.routes.end()) {
+        return nullptr;
+    }
+    const auto& mark = route->second.success;
+    return mark ? &*mark : nullptr;
+}
+
+// SECURITY: an answer without the member is withheld. Otherwise a buyer could ask for another format, and get the data for free.
+Status apply_success_mark(const RelayedCall& call, OriginAnswer& answer) {
+    const SuccessMark* mark = success_mark_of(call);
+    if (mark == nullptr || answer.status / 100 != 2) {
+        return {};
+    }
+    SANQUAN_TRY(fit_coding({}, answer));
+    const CallOutcome outcome = mark->judge(answer.body);
+    if (outcome == CallOutcome::kUnmarked) {
+        return fail(Code::kCallFailed,
+                    "the service's answer lacks the JSON member that means success");
+    }
+    answer.status = outcome == CallOutcome::kSuccess ? answer.status : kMarkedFailureStatus;
+    return {};
+}
+
 }  // namespace
 
 Result<BuyerWishes> read_wishes(const ServerRequest& request) {
@@ -180,16 +207,18 @@ std::string origin_request(const RelayedCall& call, std::string_view buyer,
     };
     text.append(request.method).append(" ").append(call.target);
     text.append(" HTTP/1.1\r\n").append(call.api.header_lines);
+    const bool is_read_here = success_mark_of(call) != nullptr;
     for (const auto& [name, value] : call.wishes.headers) {
         // A buyer cannot add to a header that the seller has fixed.
         const auto is_named = [&own = name](const std::string& one) {
             return client::is_same_name(one, own);
         };
-        if (std::ranges::none_of(call.api.fixed_headers, is_named)) {
+        if (std::ranges::none_of(call.api.fixed_headers, is_named) &&
+            (!is_read_here || !is_named("Accept-Encoding"))) {
             add(name, value);
         }
     }
-    if (client::header_value(call.wishes.headers, "Accept-Encoding").empty()) {
+    if (is_read_here || client::header_value(call.wishes.headers, "Accept-Encoding").empty()) {
         add("Accept-Encoding", "identity");
     }
     add("Idempotency-Key", idempotency_key);
@@ -221,6 +250,7 @@ Status prepare_answer(const RelayedCall& call, OriginAnswer& answer) {
                     "the service's answer has neither a length nor chunks, so it may have been "
                     "cut; the seller can send Content-Length, or set allow_cut_answers = true");
     }
+    SANQUAN_TRY(apply_success_mark(call, answer));
     SANQUAN_TRY(fit_coding(call.wishes, answer));
     SANQUAN_TRY(pass_headers(call, answer));
     return pass_body(call, answer);

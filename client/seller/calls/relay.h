@@ -28,7 +28,8 @@ struct RelayedCall {
     const ServedApi& api;
     const ServerRequest& request;
     const BuyerWishes& wishes;
-    std::string_view target;  // at the service
+    std::string_view target;      // at the service
+    std::string_view route = {};  // as the buyer wrote it
 };
 
 std::string origin_request(const RelayedCall& call, std::string_view buyer,
@@ -37,7 +38,7 @@ std::string origin_request(const RelayedCall& call, std::string_view buyer,
 // Where to ask instead, if the service only wants a final slash more or less, as FastAPI and Django do.
 std::optional<std::string> corrected_target(const RelayedCall& call, const OriginAnswer& answer);
 
-// Leaves only what the buyer may see. kCallFailed if that is nothing.
+// Leaves only what the buyer may see, and gives a marked failure the status 422. kCallFailed if nothing is left.
 Status prepare_answer(const RelayedCall& call, OriginAnswer& answer);
 
 // Undoes a compression that the buyer did not ask for. kCallFailed.

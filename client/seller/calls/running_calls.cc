@@ -42,7 +42,9 @@ struct Call {
     ChargedCall record = {};
     std::vector<std::shared_ptr<Call>> retries = {};  // that wait for this call's outcome
 
-    [[nodiscard]] RelayedCall relayed() const { return {*api, request, wishes, target}; }
+    [[nodiscard]] RelayedCall relayed() const {
+        return {*api, request, wishes, target, text.route};
+    }
 };
 using CallPointer = std::shared_ptr<Call>;
 

@@ -5,10 +5,12 @@
 #include <chrono>
 #include <functional>
 #include <map>
+#include <optional>
 #include <string>
 #include <vector>
 
 #include "client/lib/route_path.h"
+#include "client/seller/calls/success_mark.h"
 #include "client/support/http/async_handler.h"
 
 namespace sanquan::seller {
@@ -18,6 +20,7 @@ struct ServedRoute {
     client::RoutePath path;
     // The service's other paths that a value might spell, as "export" does with /stations/{id} and /stations/export.
     std::vector<client::RoutePath> neighbours = {};
+    std::optional<SuccessMark> success = {};
 
     [[nodiscard]] bool is_neighbour(std::string_view filled) const {
         return std::ranges::any_of(neighbours,

@@ -5,11 +5,13 @@
 #include <boost/json/serialize.hpp>
 #include <numeric>
 
+#include "client/lib/call_headers.h"
 #include "client/lib/take_text.h"
 #include "client/seller/served_apis.h"
 #include "client/support/answer.h"
 #include "client/support/directory.h"
 #include "client/support/money_text.h"
+#include "client/trade/sell/route_review.h"
 #include "client/trade/sell/sale_records.h"
 #include "client/trade/sell/typed_routes.h"
 #include "ledger/base/number.h"
@@ -27,13 +29,10 @@ constexpr std::uint32_t kWindowMax = 100'000;
 constexpr unsigned kCallPriceDigits = 6;
 constexpr std::uint64_t kCallPriceScale = 1'000'000;
 
-constexpr std::array kServedApiOptions{&SaleOptions::url,
-                                       &SaleOptions::route,
-                                       &SaleOptions::header_file,
-                                       &SaleOptions::ca_file,
-                                       &SaleOptions::openapi,
-                                       &SaleOptions::example,
-                                       &SaleOptions::allow_cut_answers};
+constexpr std::array kServedApiOptions{&SaleOptions::url,         &SaleOptions::route,
+                                       &SaleOptions::header_file, &SaleOptions::ca_file,
+                                       &SaleOptions::openapi,     &SaleOptions::example,
+                                       &SaleOptions::success,     &SaleOptions::allow_cut_answers};
 
 // "0.002:CNY" becomes one fen for five calls.
 Status read_call_price(Session& session, const std::string& typed, wire::CallOffer& offer) {
@@ -84,6 +83,21 @@ std::optional<std::string> api_choice(const SellingParty& party, const Sale& sal
     const bool applies =
         seller::has_served_api(party.folder, sale.file.asset) ? option.is_stated : option.is_set;
     return applies ? std::optional(option.text) : std::nullopt;
+}
+
+// One line for each mark: [ROUTE:]MEMBER=VALUE, or [ROUTE:]none. One without a route replaces those of earlier runs.
+void take_success_marks(std::string_view lines, seller::ApiText& text) {
+    decltype(text.success) marks;
+    while (!lines.empty()) {
+        std::string_view mark = client::take_until(lines, "\n");
+        const std::string route(mark.find(':') < mark.find('=') ? client::take_until(mark, ":")
+                                                                : seller::kEveryRoute);
+        marks[route] = mark.empty() ? seller::kNoSuccessMark : client::without_blanks(mark);
+    }
+    if (!marks.contains(seller::kEveryRoute)) {
+        marks.merge(text.success);
+    }
+    text.success = std::move(marks);
 }
 
 Status take_document_facts(const std::string& noted, Sale& sale) {
@@ -156,6 +170,7 @@ Result<seller::ApiText> chosen_api_text(const Session& session, const SellingPar
     for (const TypedRoute& route : routes) {
         text.routes[route.name] = route.target();
     }
+    take_success_marks(api_choice(party, sale, sale.options.success).value_or(""), text);
     return text;
 }
 
@@ -196,7 +211,8 @@ Status read_api_terms(Session& session, const SellingParty& party, Sale& sale) {
         for (const auto* option :
              {&options.url, &options.route, &options.call_price, &options.window,
               &options.header_file, &options.ca_file, &options.openapi, &options.pick,
-              &options.example, &options.allow_cut_answers}) {
+              &options.example, &options.example_answer, &options.success,
+              &options.allow_cut_answers}) {
             if (option->is_set) {
                 return fail(
                     Code::kBadRequest,
@@ -233,6 +249,7 @@ Status read_api_terms(Session& session, const SellingParty& party, Sale& sale) {
     // An owner that leaves the selling to an operator serves nothing itself.
     if (sale.terms.seller == party.id) {
         SANQUAN_TRY(plan_served_api(session, party, sale));
+        SANQUAN_TRY(read_given_answers(session, sale));
     }
     sale.fingerprint = api_fingerprint(party.chain, party.id, sale.name);
     return {};

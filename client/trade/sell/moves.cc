@@ -11,6 +11,7 @@
 #include "client/trade/sell/product_sale.h"
 #include "client/trade/sell/provision_plan.h"
 #include "client/trade/sell/publicity.h"
+#include "client/trade/sell/route_review.h"
 #include "client/trade/sell/sale_inspection.h"
 #include "client/trade/sell/sealed_offer.h"
 #include "client/trade/sell/series_sale.h"
@@ -114,7 +115,8 @@ void replace_present_listing(const SellingParty& party, const Sale& sale,
 Status add_offer(const Session& session, const SellingParty& party, const Sale& sale,
                  SaleMoves& moves) {
     SANQUAN_TRY_ASSIGN(wire::CreateListing listing, planned_listing(session, sale));
-    if (listing.plan().subscription() && awaits_series_approval(sale)) {
+    if ((listing.plan().subscription() && awaits_series_approval(sale)) ||
+        awaits_route_review(sale)) {
         return {};
     }
     if (!party.again && repeats_ended_change(sale, listing)) {
@@ -221,6 +223,7 @@ Result<SaleMoves> next_moves(const Session& session, const SellingParty& party, 
     if (auto consent = missing_consent(party, sale)) {
         add_move(moves, "sample") = *std::move(consent);
     }
+    add_route_moves(party, sale, moves);
     add_vat_change(session, party, sale, moves);
     SANQUAN_TRY(add_sealed_moves(session, party, sale, moves));
     if (!moves.steps.empty()) {

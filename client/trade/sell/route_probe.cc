@@ -12,6 +12,7 @@
 #include "client/seller/calls/relay.h"
 #include "client/support/shell_word.h"
 #include "client/support/wait_notice.h"
+#include "client/trade/sell/example_answer.h"
 #include "ledger/crypto/random.h"
 
 namespace sanquan::trade {
@@ -132,7 +133,7 @@ class RouteProbe {
             note_status(target, *answer);
         } else {
             note_links(target, *answer);
-            note_content({api_, request, wishes, target}, *answer);
+            note_content({api_, request, wishes, target, name_}, *answer);
         }
         if (!is_unreachable_ &&
             std::ranges::count(sale_.findings, name_, &RouteFinding::route) == 0) {
@@ -216,7 +217,26 @@ class RouteProbe {
         if (const Status passed = seller::prepare_answer(call, answer); !passed) {
             note("failed", session_.say("`serve` would withhold its answer ({0})",
                                         "`serve` 将不予转发该应答（{0}）", passed.error().context));
-        } else if (seller::shows_address(api_, answer.body)) {
+            return;
+        }
+        if (answer.status / 100 != 2) {
+            note("unsuccessful",
+                 session_.say("its answer does not have {0}, so this call would be free; correct "
+                              "--success or --example",
+                              "应答不符合 {0}，此次调用将不计费；请更正 --success 或 --example",
+                              sale_.api.success_of(name_)));
+            return;
+        }
+        sale_.probed_answers[name_] = hide_answer_values(answer.body);
+        if (const std::string sign = sign_of_failure(answer.body);
+            !sign.empty() && sale_.api.success_of(name_).empty()) {
+            note("unmarked",
+                 session_.say("its answer has {0}, but would be charged; name what success looks "
+                              "like, as in --success code=200",
+                              "应答含有 {0}，但仍会计费；请指定成功标志，如 --success code=200",
+                              sign));
+        }
+        if (seller::shows_address(api_, answer.body)) {
             note("address", session_.say("its answer shows buyers your service's address",
                                          "应答正文会向买方暴露本方服务的地址"));
         }

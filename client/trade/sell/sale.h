@@ -220,8 +220,10 @@ struct Sale {
     seller::ApiText api = {};  // if the party serves calls; `file.object` is then the API's name
     seller::RouteGuides guides = {};
     std::vector<RouteFinding> findings = {};
-    std::vector<ProductSource> sources = {};  // read only if the file may be new
-    api::ProductPreview preview = {};         // of a new product, unless the node is too old
+    std::map<std::string, std::string> probed_answers = {};  // by route, with their values hidden
+    std::map<std::string, std::string> given_answers = {};   // by route, from --example-answer
+    std::vector<ProductSource> sources = {};                 // read only if the file may be new
+    api::ProductPreview preview = {};  // of a new product, unless the node is too old
 
     SaleWay way = {};
     bool is_changed = false;  // the file is neither the asset's content nor one of its editions

@@ -17,6 +17,7 @@
 #include "client/trade/sell/moves.h"
 #include "client/trade/sell/provision_plan.h"
 #include "client/trade/sell/route_probe.h"
+#include "client/trade/sell/route_review.h"
 #include "client/trade/sell/sale_inspection.h"
 #include "client/trade/sell/sale_note.h"
 #include "client/trade/sell/sale_quotas.h"
@@ -80,7 +81,8 @@ class SaleRun {
                 listener_.on_level_kept(sale);
             }
             if (request_.probes && sale.is_api() && !sale.failure &&
-                (request_.is_dry_run || states_served_api(sale))) {
+                (request_.is_dry_run || states_served_api(sale) ||
+                 !routes_for_review(party_, sale).empty())) {
                 probe_routes(session_, party_, sale);
             }
         }

@@ -26,6 +26,7 @@
 #include "client/trade/sell/product_sale.h"
 #include "client/trade/sell/provision_plan.h"
 #include "client/trade/sell/publicity.h"
+#include "client/trade/sell/route_review.h"
 #include "client/trade/sell/sale_fee.h"
 #include "client/trade/sell/sale_inspection.h"
 #include "client/trade/sell/sale_note.h"
@@ -88,10 +89,12 @@ std::string intent_query(const Sale& sale, const SaleTerms& terms) {
 }
 
 // The steps of a provision follow the owners' statement.
-std::string steps_target(const Sale& sale, const SaleTerms& terms) {
+std::string steps_target(const SellingParty& party, const Sale& sale, const SaleTerms& terms) {
     return "/v1/assets/" + client::percent_encode(sale.file.asset) +
            "/steps?seller=" + client::percent_encode(terms.seller) +
-           (sale.is_provided ? "" : intent_query(sale, terms));
+           (sale.is_provided ? ""
+                             : intent_query(sale, terms) +
+                                   (party.has_rules_6 && sale.is_api() ? "&calls=true" : ""));
 }
 
 // Trouble with the network or the disk ends the whole run, because the next sale would meet it too.
@@ -105,7 +108,7 @@ Status note_failure(Sale& sale, const Status& status) {
 
 void note_signed(const std::string& step, const std::string& subject, Sale& sale) {
     // Scripts compare the list of signed steps, so these stay out of it.
-    if (note_inspection_step(step, sale)) {
+    if (note_inspection_step(step, sale) || (step == kRoutesStep && sale.has_signed(step))) {
         return;
     }
     sale.signed_steps.push_back(step);
@@ -183,7 +186,7 @@ Result<api::AssetSteps> Selling::load_steps(const Sale& sale, const SaleTerms& t
     const Wait wait("waiting for the node to show your last transaction",
                     "正在等待节点同步到贵方最近一次提交");
     for (const Poll poll(time_, kLaggingNodeWait);;) {
-        auto answer = api::AssetSteps::read(ledger_.get(steps_target(sale, terms)));
+        auto answer = api::AssetSteps::read(ledger_.get(steps_target(party_, sale, terms)));
         if (answer || answer.error().code != Code::kNotFound || !has_sent_ || !poll.again()) {
             return answer;
         }
@@ -279,7 +282,7 @@ Status Selling::read_way(Sale& sale) {
     if (has_own_listing(sale) && !replaces) {
         sale.chosen.shown = sale.way.listing;
     }
-    if (!replaces || awaits_series_approval(sale)) {
+    if (!replaces || awaits_series_approval(sale) || awaits_route_review(sale)) {
         note_waiting_terms(replaces, sale);
     }
     if (const auto& ended = sale.chosen.ended_change; ended && sale.has_signed("offer")) {

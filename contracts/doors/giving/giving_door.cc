@@ -13,6 +13,7 @@
 #include "contracts/gate/licensee.h"
 #include "contracts/money/meter_records.h"
 #include "contracts/odrl/odrl.h"
+#include "contracts/policy/api_routes.h"
 #include "contracts/policy/withdrawn_content.h"
 #include "contracts/rights/asset_records.h"
 #include "contracts/rights/asset_rules.h"
@@ -21,6 +22,7 @@
 #include "contracts/rights/use_chain.h"
 #include "contracts/rights/use_payment.h"
 #include "ledger/codec/state_party.pb.h"
+#include "ledger/model/api_route.h"
 #include "ledger/model/delivery_keys.h"
 
 namespace sanquan::contracts {
@@ -134,6 +136,23 @@ Verdict note_statement(Passage& passage, const Written<wire::StatementRecord>& s
     return kPass;
 }
 
+// An API's routes decide what leaves, so a change of them counts as a change of content.
+Verdict guard_route(Passage& passage, const Written<wire::StatementRecord>& route) {
+    if (!route.after || route.after->terms().form() != kApiRouteForm ||
+        route.after->asset().empty() || !knows_api_routes(passage.overlay, passage.context)) {
+        return kPass;
+    }
+    // An expiry would change the routes without passing this door.
+    if (const TimeMs until{route.after->terms().valid_until_ms()}; until.value != 0) {
+        return refuse(Code::kStatementTerm, {fact("valid_until", until)},
+                      {fact("valid_until", "none")});
+    }
+    wire::AssetRecord asset = load_asset(passage.overlay, route.after->asset());
+    reopen_reviews(asset, passage.context.time);
+    store(passage.overlay, keys::asset(route.after->asset()), asset);
+    return kPass;
+}
+
 }  // namespace
 }  // namespace giving_door
 
@@ -144,6 +163,7 @@ Verdict pass_giving_door(Passage& passage) {
     SANQUAN_TRY_PASS(passage.each<tables::Asset>(giving_door::note_asset));
     SANQUAN_TRY_PASS(passage.each<tables::Collection>(giving_door::note_batch));
     SANQUAN_TRY_PASS(passage.each<tables::Statement>(giving_door::note_statement));
+    SANQUAN_TRY_PASS(passage.each<tables::Statement>(giving_door::guard_route));
     SANQUAN_TRY_PASS(passage.each<tables::Grant>(giving_door::guard_grant));
     SANQUAN_TRY_PASS(passage.each<tables::Use>(giving_door::guard_use));
     SANQUAN_TRY_PASS(giving_door::guard_provisions(passage));

@@ -18,6 +18,7 @@
 #include "contracts/market/market_rules.h"
 #include "contracts/market/orders/order_terms.h"
 #include "contracts/odrl/odrl.h"
+#include "contracts/policy/api_routes.h"
 #include "contracts/rights/asset_records.h"
 #include "contracts/rights/asset_rules.h"
 #include "contracts/rights/least_call_price.h"
@@ -220,6 +221,7 @@ Verdict CreateListingContract::check(const Preflighted<Operation>& stage, const 
     }
     SANQUAN_TRY_PASS(check_fair_split(view, context, operation, context.sender, operation.price()));
     if (operation.has_calls()) {
+        SANQUAN_TRY_PASS(require_stated_routes(view, context, operation));
         wire::ListingRecord listing;
         *listing.mutable_terms() = operation;
         SANQUAN_TRY_PASS(

@@ -15,6 +15,7 @@
 #include "ledger/model/hosting_keys.h"
 #include "ledger/model/organisation_id.h"
 #include "node/gateway/routes/routes.h"
+#include "node/gateway/views/api_routes_view.h"
 #include "node/gateway/views/meter_view.h"
 #include "node/gateway/views/present_time.h"
 #include "node/gateway/views/sealed_view.h"
@@ -150,6 +151,8 @@ Result<Answer> show_access(const RouteContext& context, const Call& call, const 
         }
         if (access.terms->meter) {
             body["meter"] = meter_json(*state.view, *access.terms->meter, block.time);
+            add_route_targets(*state.view, block, access.terms->asset,
+                              access.terms->meter->seller(), body["meter"].as_object());
         }
     }
     Answer answer = json_answer(stamp_of(state), std::move(body));

@@ -16,6 +16,7 @@
 #include "ledger/model/state_keys.h"
 #include "node/gateway/catalogue/search_page.h"
 #include "node/gateway/routes/routes.h"
+#include "node/gateway/views/api_routes_view.h"
 #include "node/gateway/views/asset_access.h"
 #include "node/gateway/views/content_matches.h"
 #include "node/gateway/views/copy_view.h"
@@ -131,6 +132,9 @@ Result<Answer> show_asset(const RouteContext& context, const Call& call,
     const auto block = present_block(state, context.ledger.chain(), call);
     add_series(*state.view, block, code, body);
     add_review(*state.view, block, code, viewer, body);
+    if (viewer) {
+        add_api_routes(*state.view, block, code, body);
+    }
     add_copies(state, context.ledger.chain(), code, asset, viewer, body);
     SANQUAN_TRY(ProvisionView(context.ledger, state, call, viewer)
                     .add_whole(context.indexes->provisions(), code, body));

@@ -83,6 +83,7 @@ Result<steps::Intent> read_intent(const Call& call, const ReadView& state) {
         return fail(Code::kBadRequest, "term_ms must be a number of milliseconds");
     }
     intent.term_ms = *term_ms;
+    intent.sells_calls = call.parameter("calls") == "true";
     std::istringstream purposes(call.parameter("purpose").value_or(""));
     for (std::string purpose; std::getline(purposes, purpose, ',');) {
         intent.purposes.push_back(purpose);
@@ -125,7 +126,7 @@ class StepReader {
         steps::Question asked = question(code, offices);
         asked.intent = intent;
         const std::size_t rows_before = listings_.rows_read();
-        if (!intent.price.currency().empty() || !steps::visible_provision(asked)) {
+        if (intent.is_sale() || !steps::visible_provision(asked)) {
             SANQUAN_TRY_ASSIGN(asked.listings, listings_.of(state_, code));
         }
         // SECURITY: rows that the reader may not see must not move the end of a page.
@@ -178,7 +179,8 @@ class StepReader {
             return {};
         }
         const OfficeIds only_reader{reader_};
-        const steps::Question asked = question(listing->terms().asset(), only_reader);
+        steps::Question asked = question(listing->terms().asset(), only_reader);
+        asked.intent.sells_calls = contracts::find_call_offer(view_, id) != nullptr;
         json::object shown = office_case(asked, steps::approval_steps(asked, *listing));
         if (!shown.empty()) {
             shown["seller"] = listing->seller();
@@ -403,7 +405,7 @@ void add_step_routes(Router& router, const RouteContextPtr& context) {
     const auto offices = std::make_shared<const OfficeIds>(founding_offices(context->ledger));
     router.add({"GET",
                 "/v1/assets/{code}/steps",
-                {"seller", "provider", "price", "term_ms", "purpose", "exchange", "way"},
+                {"seller", "provider", "price", "term_ms", "purpose", "exchange", "way", "calls"},
                 public_list(router, context,
                             [context, offices](const Call& call, const MaybeViewer& viewer) {
                                 return show_steps(*context, *offices, call, viewer);

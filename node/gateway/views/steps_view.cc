@@ -32,6 +32,7 @@ struct StepWords {
 
 constexpr auto kStepWords = std::to_array<StepWords>({
 #define SANQUAN_STEP(Name, ...) {__VA_ARGS__},
+#include "node/gateway/views/api_routes_view.h"
 #include "node/reports/steps/steps.def"
 #undef SANQUAN_STEP
 });
@@ -176,6 +177,10 @@ json::object steps_subject_json(const steps::Question& question) {
         request &&
         (question.insight != steps::Insight::kPublic || request->provider() == question.reader)) {
         shown["desensitising"] = desensitising_json(question, *request);
+    }
+    if (!question.reader.empty()) {
+        add_api_routes(question.state, question.block, question.asset, shown,
+                       question.intent.sells_calls);
     }
     if (const auto provision = steps::visible_provision(question)) {
         shown["provision"] = {

@@ -9,6 +9,8 @@
 #include "contracts/core/rules.h"
 #include "contracts/gate/hosting.h"
 #include "contracts/market/market_rules.h"
+#include "contracts/money/meter_records.h"
+#include "contracts/policy/api_routes.h"
 #include "contracts/rights/asset_records.h"
 #include "contracts/rights/asset_rules.h"
 #include "contracts/rights/grant_chain.h"
@@ -29,7 +31,8 @@ namespace sanquan::steps {
 namespace {
 
 constexpr std::uint64_t kUsualTermMs = 86'400'000;
-constexpr std::uint64_t kUsualPrice = 10'000;  // fen
+constexpr std::uint64_t kUsualPrice = 10'000;   // fen
+constexpr std::uint64_t kUsualCallPrice = 100;  // a file's price could exceed the fee ceiling
 constexpr std::uint64_t kRehearsedOfferMs = 1'000;
 constexpr std::uint64_t kGrantSpareMs = 3'600'000;
 constexpr RulesVersion kFirstServiceRules = 3;
@@ -294,7 +297,8 @@ class SellerSteps {
         terms.set_mode(wire::TRADE_MODE);
         *terms.mutable_price() = intent.price.currency().empty() ? least_price : intent.price;
         if (terms.price().currency().empty()) {
-            *terms.mutable_price() = contracts::make_money("CNY", Amount(kUsualPrice));
+            *terms.mutable_price() =
+                contracts::make_money("CNY", Amount(sells_calls() ? kUsualCallPrice : kUsualPrice));
         }
         const auto pay = [&](wire::SplitPart part, const std::string& payee, std::uint64_t points) {
             if (points > 0) {
@@ -383,13 +387,21 @@ class SellerSteps {
         return ways;
     }
 
+    [[nodiscard]] bool sells_calls() const {
+        return question_.intent.sells_calls ||
+               (way_.listing
+                    ? contracts::find_call_offer(question_.state, way_.listing->id()) != nullptr
+                    : !question_.intent.is_sale() &&
+                          !stated_routes(question_.state, rehearsal_.now(), code_).empty());
+    }
+
     void take_service() {
         if (question_.block.rules < kFirstServiceRules) {
             return;
         }
         wire::CreateListing offered;
         offered.set_asset(code_);
-        if (!is_outsider() &&
+        if (!is_outsider() && !sells_calls() &&
             contracts::decide_listed_file(question_.state, question_.block, offered) ==
                 Code::kAccessRawPublicData) {
             const auto ways_out =
@@ -429,10 +441,9 @@ Way find_way(const Question& question) {
     const Question stated{intended,         question.block,  question.asset,
                           question.offices, question.reader, question.insight};
     const auto provision = visible_provision(stated);
-    // Whoever names a price asks about a sale.
-    return provision && question.intent.price.currency().empty()
-               ? SellerSteps(stated).walk_to(*provision)
-               : SellerSteps(question).walk();
+    // Whoever names a price or calls asks about a sale.
+    return provision && !question.intent.is_sale() ? SellerSteps(stated).walk_to(*provision)
+                                                   : SellerSteps(question).walk();
 }
 
 }  // namespace sanquan::steps

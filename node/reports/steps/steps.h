@@ -55,6 +55,9 @@ struct Intent {
     std::string exchange = {};
     std::string provider = {};             // that desensitises a product
     std::optional<ProvisionWay> way = {};  // instead of a listing, until the owners have stated one
+    bool sells_calls = false;
+
+    [[nodiscard]] bool is_sale() const { return sells_calls || !price.currency().empty(); }
 };
 
 // SECURITY: how much of the asset's affairs the reader may learn.

@@ -70,6 +70,34 @@ TEST_CASE_METHOD(ProbeWorld, "no POST is sent and no value is invented", "[probe
     CHECK(asked.back().url == "http://127.0.0.1:8000/v1/days/a%20b");
 }
 
+TEST_CASE_METHOD(ProbeWorld, "a mark of success decides within status 200", "[probe]") {
+    const auto after = [&](const char* body) {
+        return kinds_after({200, "application/json", body});
+    };
+    CHECK(after(R"({"code": 500})") == "unmarked");
+    sale.api.success = {{"*", "result.code=0, 200"}};
+    CHECK(after(R"({"result": {"code": 200}})") == "works");
+    CHECK(after("\xEF\xBB\xBF{\"result\": {\"code\": \"0\", \"gbk\": \"\xB3\xC9\"}}") == "works");
+    CHECK(after(R"({"result": {"code": 2000}})") == "unsuccessful");
+    CHECK(after(R"({"result": {"code": [200]}})") == "failed");
+    CHECK(after(R"({"code": 200})") == "failed");
+    CHECK(after("code,200") == "failed");
+    sale.api.success["days"] = "none";
+    CHECK(after("code,200") == "works");
+    for (const char* mark : {"code", "code=", "=0", "code==0", "code!=0", "$.code=0"}) {
+        CHECK_FALSE(seller::SuccessMark::parse(mark));
+    }
+}
+
+TEST_CASE_METHOD(ProbeWorld, "the example answer keeps no text or number", "[probe]") {
+    kinds_after({200, "",
+                 R"({"ok": true, "rows": [{"a": "x"}, {"a": "y", "b": 7}], "13800138000": null})"});
+    CHECK(sale.probed_answers.at("days") ==
+          R"({"ok": true, "rows": [{"a": "***", "b": ***} ×2], "***": null})");
+    kinds_after({200, "text/csv", "x,7"});
+    CHECK(sale.probed_answers.at("days").empty());
+}
+
 void answer_badly(LocalConnection& connection) {
     while (const auto request = connection.read()) {
         if (request->target == "/large") {

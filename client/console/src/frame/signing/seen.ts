@@ -24,8 +24,9 @@ export async function addSeen(operations: wire.Operation[], read: Reading, onSte
     if (register_asset ?? aggregate_assets ?? revise_dataset ?? amend_asset ?? process_asset) return;
     const decision = await decisionOf(operation, read);
     if (!decision) continue;
-    const { asset, dataset, details } = await read.asset(decision.code);
+    const { asset, dataset, details, routes_seen } = await read.asset(decision.code);
     const level = levels.get(decision.code) ?? asset.level;
+    if (operation.record_review && level === asset.level) decision.fields.seen ||= routes_seen;
     decision.fields.seen ||= assetAsSeen({ ...asset, level }, dataset.dataset, details?.description, status.value);
     if (operation.review_grading) levels.set(decision.code, operation.review_grading.level);
     onStep();

@@ -20,6 +20,14 @@ async function factNotes({ owners, level, source_class, access = '' }: Facts, re
   ];
 }
 
+function routeNote({ method, name, parameters, answer, reviewed }: api.StatedRoute): string {
+  const route = quoted(`${method} ${name}${parameters && ` (${parameters})`}`);
+  return (
+    (reviewed ? t(`路由${route}。`, `Route ${route}. `) : t(`新增或变更的路由${route}。`, `New or changed route ${route}. `)) +
+    (answer ? t('应答示例：', 'Example answer: ') + quoted(answer) : t('卖方未提供应答示例', 'The seller has given no example answer'))
+  );
+}
+
 /** What an office vouches for. The digest `seen` covers it. */
 export async function caseNotes(code: string, read: Reading): Promise<Deed['notes']> {
   const found = await read.asset(code).catch(() => undefined); // The same transaction may register it.
@@ -29,6 +37,7 @@ export async function caseNotes(code: string, read: Reading): Promise<Deed['note
       ...(await factNotes(found.asset, read)),
       seriesNote(found.dataset.dataset),
       about && t('简介：', 'Described as ') + quoted(shortened(about)),
+      ...(found.api_routes ?? []).map(routeNote),
     ]
   );
 }

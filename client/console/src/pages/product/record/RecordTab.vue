@@ -29,6 +29,7 @@ import RecordStops from '../../../shared/assets/RecordStops.vue';
 import { toneOf } from '../../../shared/assets/tone';
 import ActionButtons from '../../../shared/forms/ActionButtons.vue';
 import AssetInspection from '../../../shared/inspection/AssetInspection.vue';
+import StatedRoutes from './StatedRoutes.vue';
 import OfferLink from '../../../shared/listings/OfferLink.vue';
 import { useOffers } from '../../../shared/listings/offers';
 import { editDescription } from '../../../shared/registration/revision';
@@ -141,7 +142,8 @@ watch(
           <FieldList :fields="shown.details" />
         </details>
       </section>
-      <AssetInspection v-if="me" :code="code" :asset="shown.asset" :is-office="!isMine && !!shown.review" />
+      <StatedRoutes v-if="shown.api_routes" :routes="shown.api_routes" />
+      <AssetInspection v-else-if="me" :code="code" :asset="shown.asset" :is-office="!isMine && !!shown.review" />
       <ReviewCard v-if="shown.review" :shown="shown" />
       <EditionList v-if="hasRules4()" :asset="code" :owners="shown.asset.owners" />
       <OwnersFile v-if="isMine" :code="code" />
