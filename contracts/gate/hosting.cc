@@ -93,6 +93,50 @@ bool counts_as_public(const ReadView& view, const Context& context, const std::s
 }
 
 Bytes public_data_subject(const std::string& code) { return keys::asset(code) + "/public"; }
+Bytes unprocessed_subject(const std::string& code) { return keys::asset(code) + "/unprocessed"; }
+
+bool withholds_raw_data(const ReadView& view, const Context& context, const std::string& code) {
+    return counts_as_public(view, context, code) && !is_open_data(view, context, code);
+}
+
+// While the present content is marked, every processing so far was a correction.
+bool awaits_processing(const ReadView& view, const std::string& code) {
+    const auto first = peek<wire::ProcessingRecord>(view, keys::processing(code, 1));
+    return !first || first->steps().empty() ||
+           exists<tables::RawEdition>(view, code, in_hex(peek_asset(view, code)->content()));
+}
+
+bool stays_unprocessed(const ReadView& view, const std::string& code, ByteView content) {
+    const auto first = peek<wire::ProcessingRecord>(view, keys::processing(code, 1));
+    return (first && !first->steps().empty() && first->steps(0).input() == content) ||
+           exists<tables::RawEdition>(view, code, in_hex(content));
+}
+
+// When a condition held. A change before the first sale, or through a twin, has no recorded time.
+Spans spans_of_condition(const ReadView& view, ByteView subject, bool holds_now) {
+    Spans spans = spans_of(view, subject);
+    const bool is_noted = !spans.empty() && spans.back().until == kUntilDecided;
+    if (holds_now && !is_noted) {
+        spans.push_back({0, kUntilDecided});
+    } else if (is_noted && !holds_now) {
+        spans.pop_back();
+    }
+    return spans;
+}
+
+// Records that the condition has changed. Its past stays as it was read before.
+void note_condition(const ReadView& before, Overlay& overlay, ByteView subject, TimeMs now,
+                    bool holds_now) {
+    note_stop(overlay, subject, now, holds_now ? kUntilDecided : 0);
+    if (!holds_now) {
+        const Span last = spans_of_condition(before, subject, /*holds_now=*/true).back();
+        note_past_stop(overlay, subject, {last.from, now.value});
+    }
+}
+
+bool may_have_weeks(const ReadView& view, const Context& context, const std::string& code) {
+    return context.has(Change::kDatesAndWeeks) && exists<tables::Clock>(view, code);
+}
 
 }  // namespace
 
@@ -103,38 +147,44 @@ bool is_raw_public_data(const ReadView& view, const Context& context, const std:
 }
 
 Spans public_data_spans(const ReadView& view, const Context& context, const std::string& code) {
-    if (peek_asset(view, code)->derived() || is_open_data(view, context, code)) {
+    if (peek_asset(view, code)->derived()) {
         return {};
     }
-    Spans spans = spans_of(view, public_data_subject(code));
-    // A change that came through a twin has no recorded time.
-    const bool is_noted = !spans.empty() && spans.back().until == kUntilDecided;
-    const bool is_public = counts_as_public(view, context, code);
-    if (is_public && !is_noted) {
-        spans.push_back({0, kUntilDecided});
-    } else if (is_noted && !is_public) {
-        spans.pop_back();
-    }
-    return spans;
+    return spans_of_condition(view, public_data_subject(code),
+                              withholds_raw_data(view, context, code));
 }
 
 void note_public_data(const ReadView& before, Overlay& overlay, const Context& context,
                       const std::string& code) {
-    if (!context.has(Change::kDatesAndWeeks) || !exists<tables::Clock>(before, code)) {
+    if (!may_have_weeks(before, context, code)) {
         return;
     }
-    const bool is_public = counts_as_public(overlay, context, code);
-    if (is_public != counts_as_public(before, context, code)) {
-        note_stop(overlay, public_data_subject(code), context.time, is_public ? kUntilDecided : 0);
+    const bool withholds = withholds_raw_data(overlay, context, code);
+    if (withholds != withholds_raw_data(before, context, code)) {
+        note_condition(before, overlay, public_data_subject(code), context.time, withholds);
     }
 }
 
-// While the present content is marked, every processing so far was a correction.
 bool is_unprocessed(const ReadView& view, const std::string& code, ByteView content) {
-    const auto first = peek<wire::ProcessingRecord>(view, keys::processing(code, 1));
-    return !first || first->steps().empty() || first->steps(0).input() == content ||
-           exists<tables::RawEdition>(view, code, in_hex(content)) ||
-           exists<tables::RawEdition>(view, code, in_hex(peek_asset(view, code)->content()));
+    return awaits_processing(view, code) || stays_unprocessed(view, code, content);
+}
+
+Spans unprocessed_spans(const ReadView& view, const std::string& code, ByteView content) {
+    if (stays_unprocessed(view, code, content)) {
+        return {{0, kUntilDecided}};
+    }
+    return spans_of_condition(view, unprocessed_subject(code), awaits_processing(view, code));
+}
+
+void note_processed_data(const ReadView& before, Overlay& overlay, const Context& context,
+                         const std::string& code) {
+    if (!may_have_weeks(before, context, code)) {
+        return;
+    }
+    const bool awaits = awaits_processing(overlay, code);
+    if (awaits != awaits_processing(before, code)) {
+        note_condition(before, overlay, unprocessed_subject(code), context.time, awaits);
+    }
 }
 
 Shared<wire::HostServiceRecord> standing_offer(const ReadView& view, const Context& context,

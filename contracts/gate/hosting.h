@@ -34,6 +34,12 @@ Spans public_data_spans(const ReadView& view, const Context& context, const std:
 void note_public_data(const ReadView& before, Overlay& overlay, const Context& context,
                       const std::string& code);
 
+// When this content counted as unprocessed.
+Spans unprocessed_spans(const ReadView& view, const std::string& code, ByteView content);
+// Records that a processing ended or began such a time, likewise. Call it after its correction is marked.
+void note_processed_data(const ReadView& before, Overlay& overlay, const Context& context,
+                         const std::string& code);
+
 // Null unless the host offers hosting, is active and still has its role.
 Shared<wire::HostServiceRecord> standing_offer(const ReadView& view, const Context& context,
                                                const std::string& host);

@@ -21,7 +21,8 @@ Verdict guard_asset(Passage& passage, const Written<wire::AssetRecord>& asset) {
         track_processing(passage.overlay, asset.id, *asset.after);
     }
     note_source_class(passage, asset);
-    if (asset.before->source_class() != asset.after->source_class()) {
+    if (asset.before->source_class() != asset.after->source_class() ||
+        asset.before->access() != asset.after->access()) {
         note_public_data(passage.before(), passage.overlay, passage.context, std::string(asset.id));
     }
     SANQUAN_TRY_PASS(guard_content(passage, asset));
@@ -66,7 +67,9 @@ Verdict guard_all(Passage& passage) {
     SANQUAN_TRY_PASS(passage.each<tables::Statement>(guard_statement));
     // Confirming the channel for trade writes no record, but it is the authority's word all the same.
     if (passage.operation.has_set_channel()) {
-        note_channel(passage, passage.operation.set_channel().asset());
+        const std::string& code = passage.operation.set_channel().asset();
+        note_channel(passage, code);
+        note_public_data(passage.before(), passage.overlay, passage.context, code);
     }
     return kPass;
 }

@@ -103,6 +103,10 @@ Verdict guard_editions(Passage& passage) {
     if (passage.context.has(Change::kCorrectionsStayRaw)) {
         SANQUAN_TRY_PASS(passage.each<tables::Edition>(keep_raw));
     }
+    if (passage.operation.has_process_asset()) {
+        note_processed_data(passage.before(), passage.overlay, passage.context,
+                            passage.operation.process_asset().asset());
+    }
     if (!passage.context.has(Change::kEditionStopsAreStops)) {
         return kPass;
     }

@@ -113,8 +113,9 @@ Spans Weeks::bars_of(const ReadView& view, const wire::EditionRecord& edition) c
          require_released(view, edition.asset(), edition.content()).refused())) {
         bars.push_back({0, kUntilDecided});
     }
-    if (!public_.empty() && is_unprocessed(view, edition.asset(), edition.content())) {
-        add_spans(public_, bars);
+    if (!public_.empty()) {
+        const Spans unprocessed = unprocessed_spans(view, edition.asset(), edition.content());
+        add_spans(common_spans(public_, unprocessed), bars);
     }
     return bars;
 }
