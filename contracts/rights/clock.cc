@@ -111,6 +111,12 @@ void add_stops_of_single_file(const ReadView& view, std::string_view code, Spans
     }
 }
 
+// A subscription has its span from its order, and its deposit only from its settlement.
+bool awaits_deposit(const ReadView& view, const std::string& order) {
+    return peek_existing<tables::Order>(view, order)->usage_grant().empty() &&
+           or_blank(peek<tables::OrderAccount>(view, order))->until_ms() != 0;
+}
+
 // What stops only the delivered file counts until a correction takes its place. It does not count for a subscription, which
 // goes on with other editions, and whose account returns the price of a stopped one.
 Spans stops_of_files(const ReadView& view, const Context& context, const wire::GrantRecord& licence,
@@ -122,7 +128,7 @@ Spans stops_of_files(const ReadView& view, const Context& context, const wire::G
         add_stops_of_single_file(view, code, spans);
         return spans;
     }
-    if (find_deposit(view, licence.order())) {
+    if (find_deposit(view, licence.order()) || awaits_deposit(view, licence.order())) {
         return spans;
     }
     add_spans(stops_of_edition(view, code, purchase.delivered), spans);
@@ -294,6 +300,25 @@ std::uint64_t stopped_between(const ReadView& view, const Context& context, std:
     }
     std::erase_if(spans, [](const Span& span) { return span.from >= span.until; });
     return end_after(between, std::move(spans)) - between.until;
+}
+
+std::uint64_t regained_so_far(const ReadView& view, const Context& context,
+                              const wire::OrderRecord& order) {
+    const std::uint64_t now = context.time.value;
+    wire::GrantRecord licence;
+    if (order.usage_grant().empty()) {
+        licence.set_asset(order.asset());
+        licence.set_grantor(order.seller());
+        licence.set_holder(order.buyer());
+        licence.set_order(order.id());
+        licence.set_valid_from_ms(now);
+        licence.set_valid_until_ms(now);
+    } else {
+        licence = *peek_existing<tables::Grant>(view, order.usage_grant());
+    }
+    const auto renewal = time_of_renewal(view, context, licence);
+    const std::uint64_t from = renewal ? renewal->from : term_start(licence, order);
+    return stopped_between(view, context, order.usage_grant(), licence, {std::min(from, now), now});
 }
 
 // No licence outlasts one that has the longest term and the latest end, and that every seller's stop reaches.

@@ -57,6 +57,10 @@ std::set<std::string> sellers_of_paid_licences(const ReadView& view, std::string
 std::uint64_t stopped_between(const ReadView& view, const Context& context, std::string_view id,
                               const wire::GrantRecord& licence, Span between);
 
+// What past stops add to the end of the order's licence, or will add once it is settled, in milliseconds.
+std::uint64_t regained_so_far(const ReadView& view, const Context& context,
+                              const wire::OrderRecord& order);
+
 // Until when the asset's paid licences bind its owners.
 std::uint64_t sold_until(const ReadView& view, const Context& context, std::string_view code,
                          const wire::GrantIndexRecord& index);

@@ -34,8 +34,9 @@ DatedPlan::DatedPlan(const ReadView& view, const Context& context, const wire::O
     if (account_->until_ms() == 0 || order.usage_grant().empty()) {
         return;
     }
-    stops_ = stopped_spans(view, context, order.usage_grant(),
-                           *peek_existing<tables::Grant>(view, order.usage_grant()));
+    // A complaint keeps nobody from recording, so a ruling does not make a late edition punctual.
+    stops_ = barred_spans(view, context, order.usage_grant(),
+                          *peek_existing<tables::Grant>(view, order.usage_grant()));
     new_from_ms_ = place->renews().empty() ? std::min(dated.value + 1, placed_ms_) : 0;
     dates_ = {account_->from_ms(), account_->until_ms()};
     const std::uint64_t lag_max = kLaggingWeeksMax * account_->week_ms();

@@ -22,6 +22,9 @@ constexpr std::uint64_t kTermsAheadMax = 64;
 // The clock adds this time to what the order's records say.
 std::uint64_t stopped_so_far(const ReadView& view, const Context& context,
                              const wire::OrderRecord& order) {
+    if (context.has(Change::kDatesAndWeeks)) {
+        return regained_so_far(view, context, order);
+    }
     if (order.usage_grant().empty()) {
         return 0;
     }
@@ -101,7 +104,11 @@ void move_renewals_forward(Overlay& overlay, const Context& context,
         if (deposit_status(overlay, id) != wire::DEPOSIT_RETURNED) {
             const auto renewal = peek_order(overlay, id).record;
             const std::uint64_t stopped = stopped_so_far(overlay, context, *renewal);
-            begins = move_licence_to(overlay, *renewal, begins - stopped) + stopped;
+            // The clock would take an earlier beginning for a late settlement.
+            const std::uint64_t earliest =
+                std::min(renewal->settled_ms(), renewal->acceptance_deadline_ms());
+            begins =
+                move_licence_to(overlay, *renewal, std::max(begins - stopped, earliest)) + stopped;
             // The editions that it gains could not be downloaded under it so far.
             if (follows_dates(overlay, id) && from < find_account(overlay, id)->from_ms()) {
                 postpone_weeks(overlay, context, *renewal, TimeMs{renewal->placed_ms()});

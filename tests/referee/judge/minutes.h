@@ -65,6 +65,7 @@ struct Asset {
     Frequency frequency;
     std::map<std::string, int> owners;  // with their basis points
     Names former_owners;
+    std::map<std::string, Names> grants;  // by holder; whoever sells all its shares gives them up
     Names entrusted;      // the operators of which the owners ask their share only once
     Names undeliverable;  // the sellers whose servers say so
     bool has_changed_hands = false;

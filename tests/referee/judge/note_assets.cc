@@ -113,10 +113,11 @@ void enter_promise(Minutes& minutes, const Event& event) {
     Promise promise{static_cast<int>(grant.owners_basis_points()), fen_in(grant.price_min())};
     bool is_first = true;
     Promise lowest;
-    for (const auto& [id, earlier] : minutes.promises) {
+    Names& held = minutes.assets[grant.asset()].grants[grant.holder()];
+    for (const std::string& id : held) {
+        const Promise& earlier = minutes.promises.at(id);
         const auto& other = minutes.origin(id).grant_right();
-        if (other.asset() == grant.asset() && other.holder() == grant.holder() &&
-            other.right() == grant.right() && other.parent().empty() && !grant.lowers_terms() &&
+        if (other.right() == grant.right() && other.parent().empty() && !grant.lowers_terms() &&
             !minutes.revoked.contains(id) && event.time < static_cast<Ms>(other.valid_until_ms())) {
             lowest = is_first ? earlier
                               : Promise{std::min(lowest.basis_points, earlier.basis_points),
@@ -136,6 +137,7 @@ void enter_promise(Minutes& minutes, const Event& event) {
         }
     }
     promise.counts_once = minutes.assets[grant.asset()].entrusted.contains(grant.holder());
+    held.insert(event.receipt.subject);
     minutes.promises[event.receipt.subject] =
         grant.parent().empty() ? promise : minutes.promises[grant.parent()];
 }
@@ -217,6 +219,7 @@ void pass_shares(Asset& asset, const std::string& seller, const std::string& buy
     asset.owners[seller] -= part;
     if (asset.owners[seller] == 0) {
         asset.owners.erase(seller);
+        asset.grants.erase(seller);
         asset.former_owners.insert(seller);
     }
 }
