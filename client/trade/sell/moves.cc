@@ -15,6 +15,7 @@
 #include "client/trade/sell/sale_inspection.h"
 #include "client/trade/sell/sealed_offer.h"
 #include "client/trade/sell/series_sale.h"
+#include "ledger/model/provision.h"
 
 namespace sanquan::trade {
 namespace {
@@ -158,6 +159,18 @@ void add_first_edition(const Sale& sale, SaleMoves& moves) {
     }
 }
 
+// The default share is more than half, so two sources could otherwise make no product.
+void add_single_share(const SellingParty& party, const Sale& sale, SaleMoves& moves) {
+    if (party.has_rules_6 && sale.terms.seller != party.id && !sale.options.owners_share.is_set &&
+        !is_co_owned(sale) && sale.way.grant.empty()) {
+        wire::Operation& statement = add_move(moves, "single-share") =
+            statement_about("asset/" + sale.file.asset, kSingleShareForm);
+        wire::Fact& value = *statement.mutable_make_statement()->add_values();
+        value.set_name("party");
+        value.set_value(sale.terms.seller);
+    }
+}
+
 void add_owners_moves(const SellingParty& party, const Sale& sale, SaleMoves& moves) {
     const bool lacks_content = sale.way.is_ready("content") && !sale.fingerprint.empty();
     const bool lacks_officer = sale.way.is_ready("officer");
@@ -170,6 +183,7 @@ void add_owners_moves(const SellingParty& party, const Sale& sale, SaleMoves& mo
     }
     if ((sale.way.is_ready("grant") || needs_co_owners_again(sale) || needs_longer_grant(sale)) &&
         !sale.has_signed("grant")) {
+        add_single_share(party, sale, moves);
         *add_move(moves, "grant").mutable_grant_right() = planned_grant(party, sale);
     }
     if (sale.way.is_done("process")) {
