@@ -9,7 +9,6 @@
 #include "contracts/gate/gate.h"
 #include "contracts/gate/hosting.h"
 #include "contracts/policy/provision.h"
-#include "contracts/policy/requirements.h"
 #include "contracts/rights/asset_records.h"
 #include "contracts/rights/asset_rules.h"
 #include "contracts/rights/grant_chain.h"
@@ -63,12 +62,6 @@ Verdict check_operated_file(const ReadView& view, const Context& now, AccessTerm
         return refuse(Code::kAccessNoContent);
     }
     SANQUAN_TRY_PASS(require_owners_let_operator(view, now, terms));
-    // An operating grant passes no rule of export, because it gives no data by itself.
-    wire::Operation as_licence;
-    as_licence.mutable_grant_right()->set_asset(terms.asset);
-    SANQUAN_TRY_PASS(
-        check_export({.asset = terms.asset, .seller = terms.seller, .buyer = terms.holder},
-                     as_licence, now, view));
     // The grant's limits count its customers' uses.
     terms.is_metered = false;
     terms.is_paid_by_use = false;

@@ -124,8 +124,13 @@ Verdict check_chain(const wire::ProcessAsset& operation, const wire::AssetRecord
 Verdict may_process(const wire::ProcessAsset& operation, const Context& context,
                     const ReadView& view) {
     if (!operation.grant().empty()) {
-        return may_act_under(view, context, operation.grant(), context.sender, operation.asset(),
-                             wire::PROCESS);
+        SANQUAN_TRY_PASS(may_act_under(view, context, operation.grant(), context.sender,
+                                       operation.asset(), wire::PROCESS));
+        // Entrusted data keeps its owners' content. The platform's work goes into products.
+        return context.has(Change::kEntrusting) &&
+                       entrusting_behind(view, context.sender, operation.grant())
+                   ? require_owner_signatures(view, context, load_asset(view, operation.asset()))
+                   : kPass;
     }
     const wire::AssetRecord asset = load_asset(view, operation.asset());
     // Any other processing makes a product, which stays the franchise's business.

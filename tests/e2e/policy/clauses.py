@@ -10,18 +10,18 @@ from .walk import PAPER, row
      word="Whether a finding justifies the revocation is the judgement of the authority and the leading group.")
 def franchise_ends(walk):
     """A company may surrender its franchise. An authority may revoke it on a finding, if the leading group ratifies.
-    Paid licences survive, and the sector can be tendered again."""
+    Paid licences survive, and a successor that was already chosen begins at once."""
     sector, first, second = walk.sector(), walk.member("platform"), walk.member("platform")
     walk.franchise(sector, first)
     shop = Shop(walk, seller=first, sector=sector)
     shop.sell()
+    walk.do(SA, "award_tender", **walk.tender(sector, second))
     ending = {"role": "PLATFORM_COMPANY", "sector": sector, "reason": "the platform is idle"}
     walk.refused("SIGNATURE_REQUIRED", SA, "revoke_role", organisation=first, **ending)
     walk.do(first, "revoke_role", organisation=first, **ending)
     [licence] = walk.reads(f"right list {shop.asset} --holder {shop.buyer}")["grants"]
     walk.do(shop.buyer, "record_use", grant=licence["id"], action="USE", count="1", purpose="research")
 
-    walk.franchise(sector, second)
     revocation = ending | {"organisation": second}
     walk.refused("STATEMENT_MISSING", LEADERS[0], "submit_proposal", reference=walk.unique(), reason="idle",
                  voting_ends_ms=later(600_000), revoke_role=revocation)
