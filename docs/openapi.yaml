@@ -594,7 +594,7 @@ paths:
       description: A provider's list includes the datasets that cannot be obtained yet.
       parameters:
         - {name: side, in: query, schema: {type: string, enum: [provider, recipient], default: provider}}
-        - {name: way, in: query, schema: {type: string, enum: [open, application, shared]}}
+        - {name: way, in: query, schema: {type: string, enum: [open, application, shared, entrusted]}}
         - {$ref: "#/components/parameters/Cursor"}
         - {$ref: "#/components/parameters/Limit"}
       responses:
@@ -3622,12 +3622,13 @@ components:
           required: [statement, way, file, terms, conditions, offices, in_force]
           properties:
             statement: {type: string}
-            way: {type: string, description: "open, application or shared"}
+            way: {type: string, description: "open, application, shared or entrusted"}
+            entrusting: {$ref: "#/components/schemas/Entrusting"}
             file: {type: string}
             terms: {type: string, description: "the terms of use"}
             conditions: {type: array, items: {type: string}}
             offices: {type: array, items: {type: string}}
-            in_force: {type: boolean, description: "an authority has approved this way"}
+            in_force: {type: boolean, description: "an authority has approved this way, or the platform has its grant"}
         obtainable: {type: boolean, description: "with `provision`: nothing stops the file, and a service or host delivers it"}
         rules: {type: integer, description: "the rules version in force"}
         grant: {type: string, description: "under which the seller can list"}
@@ -4144,13 +4145,13 @@ components:
             split_hidden: {type: boolean, description: "The caller may not see the split"}
             about: {$ref: "#/components/schemas/ListingAbout", description: "In a list with `q` or `details`"}
     Provision:
-      description: A dataset that its owners provide without a price
+      description: A dataset that its owners provide without a price, or entrust to a platform
       type: object
       required: [asset, statement, way, state, obtainable, title, description, sector, provider, provider_name, conditions, terms, file_name, media_type, content, edition, frequency, since_ms, modified_ms]
       properties:
         asset: {type: string}
         statement: {type: string, description: "The owners' statement. Ending it withdraws the dataset"}
-        way: {type: string, enum: [open, application, shared]}
+        way: {type: string, enum: [open, application, shared, entrusted]}
         state: {type: string, description: "OK, or the code that keeps everybody from the file now"}
         obtainable: {type: boolean, description: "The state is OK"}
         title: {$ref: "#/components/schemas/Text"}
@@ -4182,6 +4183,42 @@ components:
         inspections: {$ref: "#/components/schemas/FileInspections", description: "Only of a single dataset"}
         inspections_v2: {$ref: "#/components/schemas/FileInspections", description: "In place of `inspections`, if the file must be compared by the signed layout"}
         withdrawal: {type: array, items: {$ref: "#/components/schemas/Operation"}, description: "For its provider, of a single dataset: what to sign to withdraw it"}
+        entrusting: {$ref: "#/components/schemas/Entrusting"}
+        renewal: {type: array, items: {$ref: "#/components/schemas/Operation"}, description: "For its provider, after a lapse: what to sign to entrust it to the successor"}
+        ending: {$ref: "#/components/schemas/EntrustingEnd", description: "For its provider, of a single dataset"}
+    Entrusting:
+      type: object
+      required: [status, platform, platform_name, basis_points, term_ms]
+      properties:
+        status: {type: string, enum: [pending, entrusted, lapsed], description: "It has lapsed when the platform's grant or franchise has ended"}
+        platform: {type: string}
+        platform_name: {$ref: "#/components/schemas/Text"}
+        basis_points: {type: integer, description: "The owners' share of each product's price"}
+        term_ms: {$ref: "#/components/schemas/Number64"}
+        price_min: {$ref: "#/components/schemas/Money"}
+        grant: {type: string, description: "The platform's, while it is in force"}
+        until_ms: {$ref: "#/components/schemas/Number64", description: "The end of that grant"}
+        successor: {type: string, description: "After a lapse: the platform that can operate the data now"}
+        successor_name: {$ref: "#/components/schemas/Text"}
+    EntrustingEnd:
+      description: What a withdrawal of entrusted data would affect
+      type: object
+      required: [products, paid_licences, until_ms, left_off]
+      properties:
+        products:
+          type: array
+          description: They stop selling
+          items:
+            title: AffectedProduct
+            type: object
+            required: [asset, title, paid_licences]
+            properties:
+              asset: {type: string}
+              title: {$ref: "#/components/schemas/Text"}
+              paid_licences: {type: integer}
+        paid_licences: {type: integer, description: "The running ones, of the dataset and those products"}
+        until_ms: {$ref: "#/components/schemas/Number64", description: "When the last of them ends"}
+        left_off: {type: boolean, description: "There may be more"}
     DataApplication:
       type: object
       required: [id, asset, title, applicant, applicant_name, provider, purpose, reason, made_ms, due_ms, status]
@@ -4530,6 +4567,8 @@ components:
         newest_edition: {type: integer, description: "The newest edition that the right includes"}
         blocked_by: {type: string, description: "The code that says why it cannot be used now"}
         owners_basis_points: {type: integer, description: "What an operator of the traced asset has promised its owners"}
+        entrusted: {type: boolean, description: "The owners have entrusted the data under this grant"}
+        fetched_editions: {type: array, items: {type: integer}, description: "Those whose download a platform has recorded. It stays listed after its grant ends"}
     TracedDeal:
       type: object
       required: [id, kind, time_ms, asset, buyer]

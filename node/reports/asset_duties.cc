@@ -19,6 +19,7 @@
 #include "node/reports/census.h"
 #include "node/reports/holding_duties.h"
 #include "node/reports/owner_notices.h"
+#include "node/reports/steps/entrusting.h"
 #include "node/reports/steps/rehearsal.h"
 #include "node/reports/steps/series_facts.h"
 
@@ -318,6 +319,11 @@ void add_grant(Agenda& agenda, const std::string& id, const wire::GrantRecord& g
         is_end_covered(agenda, grant, item.deadline_ms)) {
         return;
     }
+    // An office gets one item for all that it has entrusted.
+    if (const auto provision = find_provision(agenda.state, now, grant.asset());
+        provision && provision->grant == id) {
+        return;
+    }
     suggest_renewal(agenda, grant, item);
     Item holders = item;
     if (contracts::is_owners_gift(agenda.state, id) &&
@@ -360,8 +366,10 @@ Status add_asset_duties(Agenda& agenda) {
             const AssetCase matter{agenda, code, asset};
             add_copy_notice(agenda, code, asset);
             matter.add_registration();
-            matter.add_reviews(secrecy, security);
-            matter.add_series_approval(secrecy);
+            if (!steps::is_reviewed_in_products(agenda.state, agenda.source.context, code)) {
+                matter.add_reviews(secrecy, security);
+                matter.add_series_approval(secrecy);
+            }
             matter.add_provision();
         }
     };

@@ -1,5 +1,6 @@
 #include "node/reports/census.h"
 
+#include <algorithm>
 #include <set>
 #include <utility>
 
@@ -55,6 +56,24 @@ Result<std::vector<contracts::Franchise>> live_franchises(const Source& source) 
     };
     SANQUAN_TRY(source.each<wire::SectorRecord>("sector/", collect));
     return live;
+}
+
+Result<std::vector<contracts::Franchise>> other_franchises(const Source& source) {
+    std::vector<contracts::Franchise> found;
+    const std::uint64_t now_ms = source.context.time.value;
+    const auto collect = [&](const std::string& id, const wire::FranchiseRecord& record) {
+        if (record.valid_from_ms() < record.valid_until_ms() &&
+            (now_ms < record.valid_from_ms() || record.valid_until_ms() <= now_ms)) {
+            found.push_back({id, record});
+        }
+    };
+    if (source.context.has(contracts::Change::kProvision)) {
+        SANQUAN_TRY(source.each<wire::FranchiseRecord>("franchise/", collect));
+    }
+    std::ranges::stable_sort(found, {}, [](const contracts::Franchise& one) {
+        return std::pair(one.record.sector(), one.record.valid_from_ms());
+    });
+    return found;
 }
 
 TimeMs office_deadline(const Source& source, std::uint64_t asked_ms) {

@@ -32,6 +32,8 @@ Result<std::map<std::string, Datasets>> count_datasets(const Source& source,
 
 // The running franchises whose platform can act, by sector and then in order of award.
 Result<std::vector<contracts::Franchise>> live_franchises(const Source& source);
+// Those that have ended or are yet to begin. The reports of earlier rules stay as they were released, so they get none.
+Result<std::vector<contracts::Franchise>> other_franchises(const Source& source);
 
 // When an authority is late with a matter that has waited for it since `asked_ms`.
 TimeMs office_deadline(const Source& source, std::uint64_t asked_ms);

@@ -25,6 +25,7 @@ struct Service {
     std::uint64_t complaints = 0;
     std::uint64_t settled = 0;
     std::uint64_t refunded = 0;
+    bool is_live = false;
 };
 using Services = std::map<std::pair<std::string, std::string>, Service>;  // by sector and platform
 
@@ -79,7 +80,13 @@ Result<Services> measure_services(const Source& source) {
     SANQUAN_TRY_ASSIGN(const auto franchises, live_franchises(source));
     Services services;
     for (const auto& franchise : franchises) {
-        services.try_emplace({franchise.record.sector(), franchise.record.platform()});
+        services[{franchise.record.sector(), franchise.record.platform()}].is_live = true;
+    }
+    SANQUAN_TRY_ASSIGN(const auto others, other_franchises(source));
+    for (const auto& franchise : others) {
+        if (franchise.record.valid_from_ms() <= source.context.time.value) {
+            services.try_emplace({franchise.record.sector(), franchise.record.platform()});
+        }
     }
     const auto count_listing = [&](const std::string&, const wire::ListingRecord& listing) {
         const auto found = services.find({listing.sector(), listing.seller()});
@@ -102,6 +109,11 @@ Result<Services> measure_services(const Source& source) {
     };
     SANQUAN_TRY(
         source.each_row({.kinds = {kDelivery, kComplaint, kSettlement, kRefund}}, count_step));
+    // A former platform answers for the periods in which it had orders.
+    std::erase_if(services, [](const auto& entry) {
+        const Service& one = entry.second;
+        return !one.is_live && one.delivered + one.complaints + one.settled + one.refunded == 0;
+    });
     return services;
 }
 
@@ -138,7 +150,7 @@ Result<Tables> scorecard(const Source& source, const Options& options) {
     SANQUAN_TRY_ASSIGN(auto counts, count_datasets(source));
     std::map<std::string, std::uint64_t> live;
     for (const auto& service : services) {
-        ++live[service.first.first];
+        live[service.first.first] += service.second.is_live ? 1U : 0U;
     }
     Table authorities{"authorities",
                       "行业主管部门考核",

@@ -20,6 +20,7 @@
 #include "ledger/model/policy_keys.h"
 #include "node/reports/agenda.h"
 #include "node/reports/census.h"
+#include "node/reports/entrusting_duties.h"
 #include "node/reports/statement_rows.h"
 
 namespace sanquan::reports {
@@ -216,8 +217,10 @@ Status add_statement_duties(Agenda& agenda) {
         duties;  // a ledger without such statements pays nothing for them
     Status gathered;
     bool has_withdrawal = false;
+    EntrustingDuties entrusted(agenda);
     SANQUAN_TRY(agenda.source.each<wire::StatementRecord>(
         "statement/", [&](const std::string& /*id*/, const wire::StatementRecord& record) {
+            entrusted.note(record);
             has_withdrawal = has_withdrawal || contracts::withdrawal_stands(agenda.state, record);
             if (add_provision_duties(agenda, record)) {
                 return;
@@ -239,6 +242,7 @@ Status add_statement_duties(Agenda& agenda) {
             duties->add({record, status});
         }));
     SANQUAN_TRY(gathered);
+    entrusted.add_all();
     return has_withdrawal ? add_erasure_duties(agenda) : Status();
 }
 

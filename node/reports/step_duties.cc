@@ -15,6 +15,7 @@
 #include "ledger/model/asset_code.h"
 #include "ledger/model/state_keys.h"
 #include "node/reports/agenda.h"
+#include "node/reports/steps/entrusting.h"
 #include "node/reports/steps/provision_operations.h"
 #include "node/reports/steps/seller_choice.h"
 
@@ -108,6 +109,19 @@ class StepDuties {
                              std::ranges::any_of(provision->offices, lacks_licence));
     }
 
+    // The platform has no step, and one task stands for all that has lapsed.
+    [[nodiscard]] bool is_entrusted_without_step(const std::string& code, bool is_owned) const {
+        const contracts::Context& now = agenda_.source.context;
+        const auto provision = find_provision(agenda_.state, now, code);
+        if (!provision || provision->way != ProvisionWay::kEntrusted) {
+            return false;
+        }
+        using enum steps::Entrusting::Status;
+        const auto status = steps::entrusting_of(agenda_.state, now, code, *provision).status;
+        return !is_owned || status == kLapsed ||
+               (status == kEntrusted && !is_provision_unfinished(code));
+    }
+
     void note_asset(const std::string& code, const wire::AssetRecord& asset) {
         if (contracts::has_ended(asset.status())) {
             return;
@@ -138,6 +152,7 @@ class StepDuties {
             contracts::peek<wire::ChannelRecord>(agenda_.state, keys::channel(code));
         if ((!channel || channel->channel() == wire::CHANNEL_TRADE ||
              is_provision_unfinished(code)) &&
+            !is_entrusted_without_step(code, is_owned) &&
             agenda_.fits({keys::asset(code), code, code})) {
             candidates_[code].is_owned = is_owned;
         }

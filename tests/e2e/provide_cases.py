@@ -125,4 +125,50 @@ def provide_in_rounds(bin_dir: str) -> None:
             expect(f"it fits one screen: {told}", waiting.returncode == 0 and told.count("\n") <= 24)
 
 
-CASES = [provide_inventory, provide_in_rounds]
+def provide_entrusted(bin_dir: str) -> None:
+    """A table is entrusted, fetched, changed, renewed and withdrawn. tests/unit/gateway/entrusted.table has the end of a franchise."""
+    with Trade(bin_dir) as trade:
+        enter_parties(trade)
+        home, platform = trade.home(OFFICE), "platform-company"
+        write_inventory(trade, "spots", 4)
+        (home / "inventory.csv").write_text(
+            "文件,开放属性,分成比例（%）,最低价格（元）,授权期限,更新频率\nspots0.csv,无条件开放,,,,\n"
+            "spots1.csv,授权运营,25,100,2年,\nspots2.csv,有条件开放,,,,不定期\nspots3.csv,不予开放,,,,\n")
+        table = (*INVENTORY, "--entrust", "--platform", trade.id_of(platform))
+        for faulty in ((), ("--share", "30"), ("--share", "101%")):
+            expect("a share is a percentage", "30%" in trade.run(OFFICE, *table, *faulty, code=2).stderr)
+        settle(trade, *table, "--share", "30%")
+
+        def terms() -> list[dict[str, Any]]:
+            return [one["entrusting"] for one in trade.answer(OFFICE, "provide", "--list")["datasets"]]
+
+        stated = [(one["status"], one["basis_points"], one.get("price_min", {}).get("amount")) for one in terms()]
+        expect(f"cells count, and no row is opened: {stated}",
+               stated == [("entrusted", 3000, None), ("entrusted", 2500, "10000"), ("entrusted", 3000, None)])
+        expect("a repeat signs nothing", not any(one["signed"] for one in trade.answer(OFFICE, *table)["datasets"]))
+        expect("the platform finds them", len(trade.answer(platform, "provide", "--list", "--received")["datasets"]) == 3)
+        (home / "later.csv").write_text("spot,visitors\nLake,11\n")
+        trade.run(OFFICE, "publish", "spots2", "later.csv")
+        approve_all(trade)
+        for name, words in (("spots0.csv", ("spots0",)), ("later.csv", ("spots2",)), ("spots2.csv", ("spots2", "--edition", "1"))):
+            trade.run(platform, "fetch", *words, "-o", name)
+            expect(f"the platform has {name}", (trade.home(platform) / name).read_text() == (home / name).read_text())
+        expect("the owner sees that", "fetched 2 of 2 editions" in trade.run(OFFICE, "trace", "later.csv").stdout)
+
+        trade.run(OFFICE, "provide", "--asset", "spots1", "--share", "20%")
+        expect("a new share keeps the minimum", (terms()[1]["basis_points"], "price_min" in terms()[1]) == (2000, True))
+        expect("another way needs a withdrawal",
+               "--withdraw" in trade.run(OFFICE, "provide", "--asset", "spots1", "--on-application", code=3).stdout)
+        trade.run(OFFICE, "right", "revoke", "--grant", terms()[0]["grant"], "--reason", "by hand")
+        expect("a repeat renews nothing", "--again" in trade.run(OFFICE, *table, code=3).stdout)
+        for answer, status in (("", "lapsed"), ("y\n", "entrusted")):
+            trade.run(OFFICE, "approve", stdin=answer)
+            expect(f"the answer {answer!r} leaves it {status}", terms()[0]["status"] == status)
+
+        expect("the effect comes first", "No paid licence" in trade.run(OFFICE, "provide", "--withdraw", "spots0", "--dry-run").stdout)
+        expect("all end at once", len(trade.answer(OFFICE, "provide", "--entrust", "--withdraw-all")["assets"]) == 3)
+        trade.refused("PROVISION_ENDED", platform, "fetch", "spots1", "-o", "late.csv")
+        expect("its copies stay in the trace", "fetched 2 of 2" in trade.run(OFFICE, "trace", "later.csv").stdout)
+
+
+CASES = [provide_entrusted, provide_inventory, provide_in_rounds]

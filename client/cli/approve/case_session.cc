@@ -38,6 +38,13 @@ class CaseSession {
     Status run() {
         SANQUAN_TRY_ASSIGN(const OfficerAnswer named, named_answer());
         SANQUAN_TRY_ASSIGN(queue_, await_cases(context_, ledger_, flags_));
+        if (queue_.cases.empty() && flags_.names.empty() && !flags_.refuse) {
+            SANQUAN_TRY_ASSIGN(const bool was_offered,
+                               offer_entrusting_again(context_, ledger_, flags_));
+            if (was_offered) {
+                return {};
+            }
+        }
         now_ = ripeness_time(context_);
         check_listings();
         SANQUAN_TRY(load_case_inspections(context_, ledger_, queue_));

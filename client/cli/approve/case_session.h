@@ -30,6 +30,10 @@ Status decide_cases(Context& context, ApproveFlags flags);
 // `sanquan approve FILE…`: the informatisation authority registers applicants, and an exchange admits them, in either order.
 Status decide_applications(Context& context, const ApproveFlags& flags);
 
+// Offers to entrust the office's data again after a lapse, and returns whether there was any such data.
+Result<bool> offer_entrusting_again(Context& context, client::LedgerClient& ledger,
+                                    const ApproveFlags& flags);
+
 // A case counts as ripe when its public notice ended before this time.
 TimeMs ripeness_time(Context& context);
 

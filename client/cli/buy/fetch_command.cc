@@ -151,8 +151,15 @@ Status run_fetch(Context& context, FetchFlags& flags, trade::Buyer& buyer) {
         return fetched;
     }
     const auto asset = trade::find_asset_of(buyer, flags.what);
-    if (const auto provision = asset ? trade::find_provision_of(buyer, *asset) : api::Provision();
-        !provision.empty() && provision.way_text() != "open") {
+    const auto provision = asset ? trade::find_provision_of(buyer, *asset) : api::Provision();
+    if (provision.has_entrusting()) {
+        return fail(code,
+                    context.say("only its platform can fetch it, once it is entrusted; see "
+                                "`sanquan asset show {0}`",
+                                "授权运营办结后，仅平台公司可以获取；见 `sanquan asset show {0}`",
+                                visible(provision.asset())));
+    }
+    if (!provision.empty() && provision.way_text() != "open") {
         return fail(code == Code::kAccessNotOpen ? Code::kAccessOnApplication : code,
                     applicant_advice(context, flags, provision));
     }

@@ -8,12 +8,14 @@
 #include <vector>
 
 #include "client/cli/provide/commands.h"
+#include "client/cli/queries/provision_text.h"
 #include "client/cli/shell/record_text.h"
 #include "client/support/directory.h"
 #include "client/support/shell_word.h"
 #include "client/support/visible.h"
 #include "client/trade/open_data.h"
 #include "client/trade/sell/sale_records.h"
+#include "client/trade/sell/tariff.h"
 
 namespace sanquan::cli {
 namespace {
@@ -115,21 +117,30 @@ boost::json::object provided_json(const ProvidedDataset& one) {
 std::vector<std::string> provided_row(const Context& context, const ProvidedDataset& one) {
     const api::Provision& provision = one.provision;
     const api::Text title = provision.title();
-    const char* restricted = provision.way_text() == "shared"
+    std::string restricted = provision.way_text() == "shared"
                                  ? context.say("shared", "共享")
                                  : context.say("on application", "有条件开放");
+    std::string state =
+        provision.obtainable() ? context.say("obtainable", "可获取") : visible(provision.state());
+    if (const auto terms = provision.entrusting(); !terms.empty()) {
+        restricted =
+            context.say("{0}, for {1}", "{0}，分成 {1}",
+                        value_text(context, "name", terms.platform_name().json()),
+                        trade::share_text(static_cast<std::uint32_t>(terms.basis_points())));
+        state = entrusting_state_text(context, terms) +
+                (terms.has_grant() && !provision.obtainable() ? " (" + state + ')' : "");
+    }
     const auto is_recipient = [](const api::DataHolder& holder) {
         return holder.running() && holder.role_text() != "host";
     };
-    return {
-        visible(provision.asset()),
-        visible((context.chinese && !title.zh().empty()) || title.en().empty() ? title.zh()
-                                                                               : title.en()),
-        provision.way_text() == "open" ? context.say("open", "无条件开放") : restricted,
-        provision.obtainable() ? context.say("obtainable", "可获取") : visible(provision.state()),
-        std::to_string(std::ranges::count_if(one.applications, awaits_provider)),
-        std::to_string(std::ranges::count_if(one.holders, is_recipient)),
-        one.downloads ? std::to_string(one.downloads->total) : "?"};
+    return {visible(provision.asset()),
+            visible((context.chinese && !title.zh().empty()) || title.en().empty() ? title.zh()
+                                                                                   : title.en()),
+            provision.way_text() == "open" ? context.say("open", "无条件开放") : restricted,
+            state,
+            std::to_string(std::ranges::count_if(one.applications, awaits_provider)),
+            std::to_string(std::ranges::count_if(one.holders, is_recipient)),
+            one.downloads ? std::to_string(one.downloads->total) : "?"};
 }
 
 std::string provided_details(const Context& context, const ProvidedDataset& one) {
@@ -158,9 +169,30 @@ std::string provided_details(const Context& context, const ProvidedDataset& one)
            (one.holders.empty() ? "" : '\n' + table(context, holders));
 }
 
+Status list_received(Context& context, trade::Ledger& ledger, const std::string& as) {
+    SANQUAN_TRY_ASSIGN(const auto provisions,
+                       trade::load_list(ledger, "/v1/provisions?side=recipient&limit=100",
+                                        &api::ProvisionPage::provisions, trade::kEveryPage));
+    boost::json::array all;
+    for (const auto& provision : provisions) {
+        all.emplace_back(provision.json());
+    }
+    show(context, {{"datasets", std::move(all)}},
+         provisions.empty()
+             ? context.say("Nobody provides or entrusts data to you.\n",
+                           "目前没有机构向贵方提供数据或授权运营。\n")
+             : provisions_table(context, provisions) +
+                   context.say("To download one: sanquan fetch TITLE{0}\n",
+                               "下载：sanquan fetch 名称{0}\n", flag_with("as", as)));
+    return {};
+}
+
 }  // namespace
 
 Status list_provisions(Context& context, trade::Ledger& ledger, const ProvideFlags& flags) {
+    if (flags.lists_received) {
+        return list_received(context, ledger, flags.as);
+    }
     const std::string asset = typed_options(flags.values).asset.text;
     SANQUAN_TRY_ASSIGN(const auto datasets, load_provided(context, ledger, asset));
     std::vector<std::vector<std::string>> rows{

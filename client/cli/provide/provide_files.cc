@@ -23,6 +23,7 @@
 #include "client/support/visible.h"
 #include "client/trade/open_data.h"
 #include "client/trade/provide/catalogue_entries.h"
+#include "client/trade/provide/entrusted_data.h"
 #include "client/trade/publish/uploading.h"
 #include "client/trade/sell/provision_plan.h"
 #include "client/trade/sell/sale_records.h"
@@ -79,10 +80,18 @@ Result<trade::SaleOptions> provision_options(Context& context, const trade::Sell
     trade::SaleOptions options = typed_options(flags.values);
     for (const auto& [way, is_chosen] : {std::pair{ProvisionWay::kOpen, flags.is_open},
                                          {ProvisionWay::kApplication, flags.is_on_application},
+                                         {ProvisionWay::kEntrusted, flags.entrusts},
                                          {ProvisionWay::kShared, options.share_with.is_set}}) {
         if (is_chosen) {
             options.way.set(std::string(word_of(way)));
         }
+    }
+    if (!flags.term.empty()) {
+        options.entrusted_term.set(flags.term);
+    }
+    if (options.platform.is_set) {
+        SANQUAN_TRY_ASSIGN(options.platform.text,
+                           organisation_named(context, options.platform.text));
     }
     if (flags.promises_columns) {
         options.promise_columns.set("yes");
@@ -115,7 +124,8 @@ Status warn_of_closed_rows(Context& context, trade::Ledger& ledger, const std::s
                                              provision.title().zh(), provision.file_name()};
         const auto named = std::ranges::find_if(
             names, [&](const std::string& name) { return places.contains(name); });
-        if (named != names.end() && provision.way_text() != word_of(ProvisionWay::kShared)) {
+        if (named != names.end() && !provision.has_entrusting() &&
+            provision.way_text() != word_of(ProvisionWay::kShared)) {
             context.warn(context.say(
                 "{0} is closed, but {1} is still provided to the public. To stop that:\n  sanquan "
                 "provide --withdraw {2}{3}",
@@ -126,6 +136,24 @@ Status warn_of_closed_rows(Context& context, trade::Ledger& ledger, const std::s
         }
     }
     return {};
+}
+
+// The pending ones belong here too, because an earlier run may have been cut short.
+Result<std::vector<trade::Sale>> lapsed_provisions(trade::Ledger& ledger,
+                                                   const trade::SaleOptions& options,
+                                                   const std::string& successor) {
+    SANQUAN_TRY_ASSIGN(const auto provisions, trade::load_entrusted(ledger));
+    std::vector<trade::Sale> sales;
+    for (const auto& provision : provisions) {
+        const auto state = provision.entrusting();
+        if (state.status() != api::EntrustingStatus::kEntrusted &&
+            state.has_successor() == provision.has_renewal() &&
+            (successor.empty() || state.successor() == successor)) {
+            sales.push_back({provision.asset(), {}, options});
+            sales.back().options.asset.set(provision.asset());
+        }
+    }
+    return sales;
 }
 
 Result<std::vector<trade::Sale>> named_provisions(Context& context, trade::Ledger& ledger,
@@ -140,6 +168,9 @@ Result<std::vector<trade::Sale>> named_provisions(Context& context, trade::Ledge
     }
     if (!flags.files.empty()) {
         return sales_of_files(context, party, flags.files, options, flags.packs);
+    }
+    if (options.asset.text.empty() && flags.entrusts && flags.again) {
+        return lapsed_provisions(ledger, options, flags.successor);
     }
     if (options.asset.text.empty()) {
         return fail(
@@ -163,11 +194,14 @@ class ProvisionScreen final : public trade::SaleListener {
         if (!context_.json) {
             std::cerr << (flags_.dry_run ? sales_preview : provisions_preview)(context_, party_,
                                                                                sales)
-                      << '\n';
+                      << entrusting_remarks(context_, sales) << '\n';
         }
     }
 
     bool agrees() override {
+        if (flags_.ask) {
+            return flags_.ask();
+        }
         return flags_.yes || !can_ask(context_) ||
                ask_yes(
                    context_.say("Is this true, and do you sign it?", "以上内容是否属实并签署？"));
@@ -295,6 +329,13 @@ Status provide_files(Context& context, const trade::SellerLedger& own, trade::Se
         return fail(Code::kHasOwnService, context.say("leave out --host", "请去掉 --host"));
     }
     SANQUAN_TRY_ASSIGN(auto sales, named_provisions(context, ledger, party, flags));
+    if (sales.empty()) {
+        show(context, provisions_json({}, {}),
+             context.say("No dataset needs to be entrusted again.\n",
+                         "没有需要重新授权运营的数据集。\n"));
+        return {};
+    }
+    SANQUAN_TRY_ASSIGN(party.platforms, trade::load_sector_platforms(ledger));
     for (trade::Sale& sale : sales) {
         sale.is_provided = true;
     }

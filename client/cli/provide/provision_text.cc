@@ -11,6 +11,7 @@
 #include "client/support/directory.h"
 #include "client/support/shell_word.h"
 #include "client/support/visible.h"
+#include "client/trade/sell/entrusting_plan.h"
 #include "client/trade/sell/provision_plan.h"
 #include "client/trade/sell/sale_quotas.h"
 #include "client/trade/sell/series_sale.h"
@@ -132,6 +133,32 @@ std::string provisions_preview(Context& context, const trade::SellingParty& part
            counted_lines_text(ways) + counted_lines_text(declarations);
 }
 
+std::string entrusting_remarks(const Context& context, const std::vector<trade::Sale>& sales) {
+    const auto is_planned = [](const trade::Sale& sale) {
+        return !sale.failure && trade::is_entrusted(sale);
+    };
+    if (std::ranges::none_of(sales, is_planned)) {
+        return {};
+    }
+    std::string text = context.say(
+        "The platform can fetch every edition, and sell products made from them, but not beyond "
+        "its franchise.\nYou get your share once from each product, however many of your datasets "
+        "it uses.\n",
+        "平台公司可获取全部版次并据此开发、出售产品，但不得超出其特许经营期限。\n每个产品无论使用贵"
+        "方多少个数据集，均按该比例向贵方分成一次。\n");
+    if (std::ranges::any_of(sales, [&](const trade::Sale& sale) {
+            const auto stated = sale.way.answer.provision().entrusting();
+            return is_planned(sale) && stated.has_grant() &&
+                   trade::entrusting_in(stated) != trade::planned_entrusting(sale);
+        })) {
+        text += context.say(
+            "The earlier grant and its products keep their terms. To end them, use --withdraw "
+            "first.\n",
+            "原授权及其产品仍按原条件执行。如需终止，请先用 --withdraw 撤回。\n");
+    }
+    return text;
+}
+
 std::set<std::string> awaited_lines(Context& context, const std::string& as,
                                     const std::vector<trade::Sale>& sales) {
     std::set<std::string> lines;
@@ -194,7 +221,12 @@ std::string provisions_report(Context& context, const trade::SellingParty& party
             text += has_address ? "  " + visible(address->second) + '\n' : "";
         }
     }
-    if (sales.size() > kProvisionsNamedMax) {
+    if (sales.size() > kProvisionsNamedMax && std::ranges::all_of(sales, trade::is_entrusted)) {
+        text +=
+            context.say("{0} of {1} datasets are entrusted. See each: sanquan provide --list{2}\n",
+                        "{1} 个数据集中已授权运营 {0} 个。逐项查看：sanquan provide --list{2}\n",
+                        provided, sales.size(), flag_with("as", as));
+    } else if (sales.size() > kProvisionsNamedMax) {
         text +=
             context.say("{0} of {1} datasets are provided. See each: sanquan provide --list{2}\n",
                         "{1} 个数据集中已办结 {0} 个。逐项查看：sanquan provide --list{2}\n",

@@ -18,6 +18,9 @@ using OpenAddresses = std::map<std::string, std::string>;
 std::string provisions_preview(Context& context, const trade::SellingParty& party,
                                const std::vector<trade::Sale>& sales);
 
+// What entrusting means for the owner; empty if the run entrusts nothing.
+std::string entrusting_remarks(const Context& context, const std::vector<trade::Sale>& sales);
+
 // A line for each party or limit that the datasets wait for. `as` is the provider as the user typed it.
 std::set<std::string> awaited_lines(Context& context, const std::string& as,
                                     const std::vector<trade::Sale>& sales);

@@ -4,9 +4,11 @@
 
 #include "client/cli/queries/content_text.h"
 #include "client/cli/shell/record_text.h"
+#include "client/support/directory.h"
 #include "client/support/shell_word.h"
 #include "client/support/site_address.h"
 #include "client/support/visible.h"
+#include "client/trade/sell/tariff.h"
 #include "ledger/display/time_text.h"
 
 namespace sanquan::cli {
@@ -20,6 +22,8 @@ std::string provided_way_text(const Context& context, const api::Provision& data
             return context.say("on application", "有条件开放");
         case api::ProvisionWay::kShared:
             return context.say("shared between offices", "部门间共享");
+        case api::ProvisionWay::kEntrusted:
+            return entrusting_state_text(context, dataset.entrusting());
         case api::ProvisionWay::kUnknown:
             break;
     }
@@ -59,8 +63,21 @@ std::string own_application_line(const Context& context, const api::DataApplicat
 
 }  // namespace
 
+std::string entrusting_state_text(const Context& context, const api::Entrusting& entrusting) {
+    if (entrusting.status() == api::EntrustingStatus::kEntrusted) {
+        return context.say("entrusted until {0}", "已授权运营，至 {0}",
+                           date_text({entrusting.until_ms()}, context.zone));
+    }
+    return entrusting.status() == api::EntrustingStatus::kLapsed
+               ? context.say("no longer entrusted", "授权运营已终止")
+               : context.say("not entrusted yet", "授权运营办理中");
+}
+
 std::string obtain_line(const Context& context, const api::Provision& dataset,
                         const std::string& as) {
+    if (dataset.has_entrusting() && !dataset.entrusting().has_grant()) {
+        return {};
+    }
     if (!dataset.obtainable()) {
         return context.say(
             "Nobody can get the file now. For the reason, run: sanquan explain {0}\n",
@@ -96,6 +113,14 @@ std::string provision_page(const Context& context, const api::Provision& dataset
     add(context.say("provided", "开放属性"), provided_way_text(context, dataset));
     add(context.say("provider", "提供单位"),
         value_text(context, "name", dataset.provider_name().json()));
+    if (const auto terms = dataset.entrusting(); !terms.empty()) {
+        add(context.say("platform", "平台公司"),
+            context.directory().organisation(terms.platform()));
+        add(context.say("owners' share", "分成比例"),
+            trade::share_text(static_cast<std::uint32_t>(terms.basis_points())));
+        add(context.say("minimum price", "最低价格"),
+            terms.has_price_min() ? value_text(context, "money", terms.price_min().json()) : "");
+    }
     for (const std::string& office : dataset.offices()) {
         add(context.say("shared with", "共享对象"),
             value_text(context, "organisation", boost::json::string(office)));

@@ -19,4 +19,7 @@ std::string provisions_table(const Context& context, const std::vector<api::Prov
 std::string obtain_line(const Context& context, const api::Provision& dataset,
                         const std::string& as);
 
+// "entrusted until …", or why it is not.
+std::string entrusting_state_text(const Context& context, const api::Entrusting& entrusting);
+
 }  // namespace sanquan::cli

@@ -114,6 +114,21 @@ struct TraceScreen {
                                      : visible(word);
     }
 
+    [[nodiscard]] std::string fetched(const api::TracedHolder& one, std::uint64_t editions) const {
+        const auto numbers = one.fetched_editions();
+        std::string text =
+            one.entrusted()
+                ? context.say("  It is entrusted to {0}, which can fetch every edition.\n",
+                              "  已授权 {0} 运营，该方可获取全部版次。\n", party(one.holder()))
+                : "";
+        if (!numbers.empty()) {
+            text += context.say("  {0} has fetched {1} of {2} editions, up to edition {3}.\n",
+                                "  {0} 已获取 {2} 个版次中的 {1} 个，最新为第 {3} 版。\n",
+                                party(one.holder()), numbers.size(), editions, numbers.back());
+        }
+        return text;
+    }
+
     [[nodiscard]] std::string holders(const api::TracedAsset& asset) const {
         TraceRows rows{{context.say("holder", "持有方"), context.say("how", "取得方式"),
                         context.say("newest edition", "最新版次"),
@@ -131,6 +146,9 @@ struct TraceScreen {
                             until});
         }
         std::string text = named(asset.title(), asset.code()) + "\n" + first_rows(std::move(rows));
+        for (const auto& one : asset.holders()) {
+            text += fetched(one, asset.editions());
+        }
         if (asset.holders_hidden()) {
             text += context.say("  Whether others hold it is hidden from you.\n",
                                 "  其他持有方的情况对贵方不可见。\n");

@@ -203,8 +203,12 @@ Result<std::vector<trade::Sale>> sales_of_table(Context& context, const fs::path
         std::error_code absent;
         return fs::is_regular_file(folder / name, absent);
     };
-    const imports::OfferRules rules{file.string(), exponent_of, has_file, kind,
-                                    options.share_with.is_set};
+    const imports::OfferRules rules{file.string(),
+                                    exponent_of,
+                                    has_file,
+                                    kind,
+                                    options.share_with.is_set,
+                                    options.way.text == "entrusted"};
     SANQUAN_TRY_ASSIGN(auto offers, imports::read_offers(table, rules, context));
     std::vector<trade::Sale> sales;
     for (imports::OfferRow& row : offers.rows) {

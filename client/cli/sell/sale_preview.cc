@@ -548,6 +548,16 @@ std::string provided_way_text(const Context& context, const trade::ProvisionTerm
         return context.say("on application; anybody sees the description",
                            "有条件开放，任何人可见描述");
     }
+    if (const trade::EntrustingTerms& deal = terms.entrusting;
+        terms.way == word_of(ProvisionWay::kEntrusted)) {
+        return context.say(
+            "entrusted to {0} for {1}; your share is {2}; minimum price: {3}",
+            "授权 {0} 运营 {1}；本方分成 {2}；最低价格：{3}",
+            context.directory().organisation(deal.platform),
+            duration_text(deal.term_ms, context.chinese), percent_text(deal.basis_points),
+            deal.currency.empty() ? context.say("none", "无")
+                                  : context.directory().money(deal.price_min, deal.currency));
+    }
     std::string offices;
     for (const std::string& office : terms.offices) {
         offices += (offices.empty() ? "" : ", ") + context.directory().organisation(office);

@@ -71,13 +71,16 @@ std::string further_offer_field(const std::string& heading) {
 std::vector<SheetField> provision_fields() {
     std::vector<SheetField> fields = offer_fields();
     std::erase_if(fields, [](const SheetField& field) {
-        return is_one_of(field.name, "price|currency|term|purpose|uses|access");
+        return is_one_of(field.name, "price|term|purpose|uses|access");
     });
     fields.insert(fields.end(),
                   {{"way", false, {"opening", "way", "access", "开放属性", "提供方式"}},
                    {"conditions", false, {"conditions", "开放条件", "申请条件"}},
                    {"share-with", false, {"share_with", "shared_with", "共享对象", "共享部门"}},
                    {"terms-of-use", false, {"terms_of_use", "licence", "license", "使用条款"}},
+                   {"share", false, {"share", "revenue share", "分成比例", "分成"}},
+                   {"price", false, {"minimum price", "最低价格", "最低价"}},
+                   {"term", false, {"term", "授权期限", "期限"}},
                    {"updates", false, {"updates"}},
                    {"not-personal", false, {"not personal", "非个人信息说明"}}});
     // The same table serves `import catalogue`, so its headings count too.

@@ -44,6 +44,9 @@ class OfferSentences {
 std::string way_in_cell(const SheetCell& cell) {
     const std::string word = simplified_cell(cell.text);
     const std::string access = forms::usual_access(plain_cell(cell.text));
+    if (is_one_of(word, "entrust|entrusted|授权运营")) {
+        return "entrusted";
+    }
     if (access == "NON_PUBLIC" ||
         is_one_of(word, "shared|share|no|否|共享|无条件共享|有条件共享")) {
         return "shared";
@@ -143,9 +146,15 @@ class OfferReader {
     [[nodiscard]] std::string why_not_provided(const SheetRow& row) const {
         const SheetCell& way = table_.cell(row, "way");
         const bool has_offices =
-            rules_.has_offices || !is_blank_choice(table_.cell(row, "share-with"));
+            !rules_.entrusts &&
+            (rules_.has_offices || !is_blank_choice(table_.cell(row, "share-with")));
         if (way_in_cell(way) == "shared" &&
             (!has_offices || is_one_of(simplified_cell(way.text), "不共享|不予共享"))) {
+            if (rules_.entrusts) {
+                return language_.say(
+                    "left out, because it is closed; to entrust it, write entrusted in that cell",
+                    "该行不予开放，已跳过；如需授权运营，请在该单元格填写“授权运营”");
+            }
             return language_.say(
                 "left out, because it is neither opened nor shared with a named office",
                 "既不开放，也未指定共享对象，已跳过");
@@ -165,8 +174,33 @@ class OfferReader {
         return closed;
     }
 
+    [[nodiscard]] bool entrusts(const SheetRow& row) const {
+        return rules_.entrusts || way_in_cell(table_.cell(row, "way")) == "entrusted";
+    }
+
+    // The minimum price and the term are read as those of a sale, but are other options.
+    void settle_entrusting(OfferRow& offer) const {
+        offer.choices["way"] = "entrusted";
+        offer.choices.erase("share-with");
+        for (const auto& [field, option] :
+             {std::pair{"price", "minimum-price"}, {"term", "entrusted-term"}}) {
+            if (const auto cell = offer.choices.extract(field)) {
+                offer.choices[option] = cell.mapped();
+            }
+        }
+        const auto share = offer.choices.find("share");
+        if (share != offer.choices.end() && !share->second.ends_with('%') &&
+            heading("share").find('%') != std::string::npos) {
+            share->second += '%';
+        }
+    }
+
     // A row keeps only the cells that its way uses.
     void settle_way(const SheetRow& row, OfferRow& offer) {
+        if (entrusts(row)) {
+            settle_entrusting(offer);
+            return;
+        }
         if (offer.choices.contains("share-with")) {
             offer.choices.try_emplace("way", "shared");
         }
@@ -218,14 +252,17 @@ class OfferReader {
     Result<std::string> read_value(const SheetRow& row, const std::string& field) {
         const SheetCell& cell = table_.cell(row, field);
         const std::string word = simplified_cell(cell.text);
-        if (word.empty() || field == "file" || field == "currency") {
+        if (word.empty() || field == "file" || field == "currency" ||
+            (provides() && is_one_of(field, "share|price|term") &&
+             (!entrusts(row) || is_blank_choice(cell)))) {
             return "";
         }
         if (field == "way") {
             const std::string way = way_in_cell(cell);
             return way.empty() ? fail(Code::kBadRequest,
-                                      language_.say("write open, on application, shared or closed",
-                                                    "请填写 无条件开放、有条件开放 或 不予开放"))
+                                      language_.say(
+                                          "write open, on application, shared, entrusted or closed",
+                                          "请填写 无条件开放、有条件开放、授权运营 或 不予开放"))
                                : Result<std::string>(way);
         }
         if (is_one_of(field, "conditions|share-with|terms-of-use")) {

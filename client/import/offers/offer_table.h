@@ -17,6 +17,7 @@ struct OfferRules {
     std::function<bool(const std::string& name)> has_file;  // one may well be called "Total"
     OfferKind kind = OfferKind::kSale;
     bool has_offices = false;  // the command names some, for the rows that are not opened
+    bool entrusts = false;     // the command does, so no row is opened
 };
 
 struct OfferRow {

@@ -10,9 +10,11 @@
 #include "client/trade/buy/edition_folder.h"
 #include "client/trade/buy/editions.h"
 #include "client/trade/buy/offer.h"
+#include "client/trade/sell/sale_records.h"
 #include "ledger/codec/json_format.h"
 #include "ledger/codec/state_asset.pb.h"
 #include "ledger/crypto/random.h"
+#include "ledger/model/fetch_reference.h"
 #include "ledger/model/references.h"
 
 namespace sanquan::trade {
@@ -28,6 +30,8 @@ struct Access {
     client::Download what;
     Bytes content;
     std::uint32_t edition = 0;
+
+    bool is_operators = false;
 
     [[nodiscard]] bool needs_use() const { return code == Code::kAccessUseNeeded; }
 };
@@ -100,6 +104,47 @@ Result<Access> find_visitors_access(Buyer& buyer, const Asking& asking, const st
     return access;
 }
 
+// Whether the owners have ever consented that this member receives the file.
+bool was_named_recipient(Buyer& buyer, const std::string& asset) {
+    const auto page = api::DataHolderPage::read(
+        buyer.ledger.get("/v1/assets/" + client::encode_segment(asset) + "/holders?limit=200"));
+    return page && std::ranges::any_of(page->holders(), [&](const api::DataHolder& one) {
+               return one.holder() == buyer.id() && one.role_text() != "host";
+           });
+}
+
+// Nothing unless the member can fetch as an operator, or needs the owners rather than a licence.
+Result<std::optional<Access>> find_operators_access(Buyer& buyer, const Asking& asking,
+                                                    const std::string& asset,
+                                                    const api::RightsPage& rights) {
+    std::optional<Access> newest;
+    std::size_t tried = 0;
+    for (const auto& grant : rights.grants()) {
+        if (grant.grant().right() != api::Right::kOperationManagement ||
+            grant.grant().grantor() == buyer.id() || ++tried > kLicencesTriedMax) {
+            continue;
+        }
+        SANQUAN_TRY_ASSIGN(
+            Access access,
+            load_access(buyer, asking, "grant=" + client::percent_encode(grant.id())));
+        access.is_operators = true;
+        if (access.code == Code::kOk) {
+            return access;
+        }
+        if (!newest) {
+            newest = std::move(access);
+        }
+    }
+    if (!newest ||
+        (newest->code != Code::kAccessRawPublicData && !was_named_recipient(buyer, asset))) {
+        return std::nullopt;
+    }
+    if (lacks_licence(newest->code)) {
+        newest->code = Code::kProvisionEnded;
+    }
+    return newest;
+}
+
 // Prefers a way that spends no use: the open channel, ownership, an unmetered licence, or a download that has begun.
 Result<Access> find_access_to_asset(Buyer& buyer, const Asking& asking, const std::string& code) {
     if (buyer.is_visitor()) {
@@ -131,6 +176,10 @@ Result<Access> find_access_to_asset(Buyer& buyer, const Asking& asking, const st
         if (best.what.grant.empty() || (access.needs_use() && !best.needs_use())) {
             best = std::move(access);
         }
+    }
+    SANQUAN_TRY_ASSIGN(const auto operated, find_operators_access(buyer, asking, code, rights));
+    if (operated && (operated->code == Code::kOk || best.what.grant.empty())) {
+        return *operated;
     }
     if (lacks_licence(best.code)) {
         SANQUAN_TRY_ASSIGN(best.code, find_deeper_refusal(buyer, code, best.code));
@@ -244,10 +293,46 @@ Status receive_by(Buyer& buyer, const FetchOptions& options, IncomingFile& file,
                        buyer.adviser.advise(obstacle, {file.beside(".part.json")}));
 }
 
+// The owners then see in their trace that the platform has this edition. The ledger takes each reference once.
+void record_entrusted_fetch(Buyer& buyer, const FetchReport& report) {
+    const client::Download& what = report.what;
+    const api::Provision provision = find_provision_of(buyer, what.asset);
+    if (!provision.has_entrusting() || !provision.held()) {
+        return;
+    }
+    wire::Operation operation;
+    wire::RecordUse& use = *operation.mutable_record_use();
+    use.set_grant(provision.grant());
+    use.set_action(wire::AGGREGATE);
+    use.set_count(1);
+    use.set_reference(fetch_reference(use.grant(), std::max(report.edition, 1U)));
+    if (const auto known =
+            load_record_json(buyer.ledger, "reference/" + buyer.id() + "/use/" + use.reference());
+        known && !known->empty()) {
+        return;
+    }
+    const auto sent =
+        buyer.ledger.send({.operations = {operation}, .wait = client::Stage::kSealed});
+    if (const Code code = sent ? sent->refusal : sent.error().code; code != Code::kOk) {
+        buyer.session.warn(buyer.session.say(
+            "You have the file, but its owners do not see that yet ({0}). Run this again.",
+            "文件已下载，但所有权人尚看不到此次获取（{0}）。请重新执行本命令。", text(code)));
+    }
+}
+
 Status fetch_by(FetchReport& report, Buyer& buyer, const FetchOptions& options, IncomingFile& file,
                 Access access, FetchListener& listener) {
     if (lacks_licence(access.code)) {
         return buyer.stop(access.code, BuyObstacle::kNoLicence, {options.what});
+    }
+    if (access.is_operators &&
+        (access.code == Code::kProvisionEnded || access.code == Code::kAccessRawPublicData)) {
+        return fail(access.code,
+                    buyer.session.say(
+                        "{0} is not entrusted to you now. Its owner can entrust it with `sanquan "
+                        "provide --entrust`",
+                        "{0} 目前未授权贵方运营。所有权人可用 `sanquan provide --entrust` 授权",
+                        options.what));
     }
     if (access.code != Code::kOk && !access.needs_use()) {
         return fail(access.code,
@@ -273,6 +358,9 @@ Status fetch_by(FetchReport& report, Buyer& buyer, const FetchOptions& options, 
     report.what = what;
     report.content = access.content;
     report.edition = access.edition;
+    if (received && access.is_operators) {
+        record_entrusted_fetch(buyer, report);
+    }
     return received;
 }
 

@@ -30,12 +30,37 @@ void end_holding(const api::DataHolder& holder, const ProvisionWithdrawal& reque
     }
 }
 
+// SECURITY: of the node's proposal, only the ids of statements and grants are used.
+Result<std::vector<wire::Operation>> entrusting_endings(Ledger& ledger, const std::string& path,
+                                                        const std::string& reason) {
+    SANQUAN_TRY_ASSIGN(const auto answer,
+                       api::ProvisionAnswer::read(ledger.get(path + "/provision")));
+    std::vector<wire::Operation> operations{
+        statement_ending(answer.provision().statement(), reason)};
+    for (const auto& entry : answer.provision().withdrawal()) {
+        wire::Operation proposed;
+        SANQUAN_TRY(read_record(entry.json(), proposed));
+        if (proposed.has_revoke_right()) {
+            proposed.mutable_revoke_right()->set_reason(reason);
+            operations.push_back(proposed);
+        } else if (const auto& id = proposed.end_statement().statement();
+                   id != answer.provision().statement()) {
+            operations.push_back(statement_ending(id, reason));
+        }
+    }
+    return operations;
+}
+
 }  // namespace
 
 Result<std::vector<wire::Operation>> plan_withdrawal(const Session& session, Ledger& ledger,
                                                      const ProvisionWithdrawal& request) {
     const std::string path = "/v1/assets/" + client::percent_encode(request.asset);
     SANQUAN_TRY_ASSIGN(const auto steps, api::AssetSteps::read(ledger.get(path + "/steps")));
+    if (const auto stated = steps.provision().entrusting();
+        !stated.empty() && (request.party.empty() || request.party == stated.platform())) {
+        return entrusting_endings(ledger, path, request.reason);
+    }
     auto terms = provision_in(steps).stated;
     std::vector<wire::Operation> operations;
     if (request.party.empty()) {

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "client/trade/sell/desensitising.h"
+#include "client/trade/sell/entrusting_plan.h"
 #include "client/trade/sell/grant_plan.h"
 #include "client/trade/sell/listing_choice.h"
 #include "client/trade/sell/listing_plan.h"
@@ -195,7 +196,7 @@ void add_owners_moves(const SellingParty& party, const Sale& sale, SaleMoves& mo
 Status add_providers_moves(const Session& session, const SellingParty& party, const Sale& sale,
                            SaleMoves& moves) {
     add_owners_moves(party, sale, moves);
-    if (moves.steps.empty() && has_ready_stage(sale)) {
+    if (moves.steps.empty() && has_ready_stage(sale) && !is_entrusted(sale)) {
         add_stages(sale, moves);
     }
     return add_recipients_moves(session, party, sale, moves);

@@ -10,6 +10,7 @@
 
 #include "client/import/catalogues/text.h"
 #include "client/support/answer.h"
+#include "client/trade/sell/entrusting_plan.h"
 #include "client/trade/sell/publicity.h"
 #include "client/trade/sell/sale_records.h"
 #include "client/trade/sell/sale_terms.h"
@@ -81,17 +82,12 @@ void add_stated_value(wire::Operation& statement, const char* name, const std::s
     }
 }
 
-wire::Operation consent_for(const Sale& sale, const char* form, const std::string& party) {
-    wire::Operation consent = statement_about("asset/" + sale.file.asset, form);
-    add_stated_value(consent, "party", party);
-    return consent;
-}
-
 Status ask_for_way(const Session& session) {
-    return fail(Code::kBadRequest, session.say("say who gets it: --open, --on-application or "
-                                               "--share-with OFFICE, or the table's column opening",
-                                               "请指定提供方式：--open、--on-application 或 "
-                                               "--share-with 部门，或填写表格的“开放属性”列"));
+    return fail(Code::kBadRequest,
+                session.say("say who gets it: --open, --on-application, --entrust or "
+                            "--share-with OFFICE, or the table's column opening",
+                            "请指定提供方式：--open、--on-application、--entrust 或 "
+                            "--share-with 部门，或填写表格的“开放属性”列"));
 }
 
 // The party whose access this run would restore, if any.
@@ -197,7 +193,8 @@ ProvisionState provision_in(const api::AssetSteps& steps) {
                         stated.file(),
                         stated.terms(),
                         stated.conditions(),
-                        {offices.begin(), offices.end()}};
+                        {offices.begin(), offices.end()},
+                        entrusting_in(stated.entrusting())};
         state.is_in_force = stated.in_force();
     }
     return state;
@@ -249,6 +246,8 @@ ProvisionTerms planned_provision(const Sale& sale) {
     if (terms.way == word_of(ProvisionWay::kOpen)) {
         terms.conditions.clear();
     }
+    terms.entrusting = terms.way == word_of(ProvisionWay::kEntrusted) ? planned_entrusting(sale)
+                                                                      : EntrustingTerms();
     return terms;
 }
 
@@ -278,6 +277,12 @@ bool is_provision_complete(const Sale& sale) {
            });
 }
 
+wire::Operation consent_for(const Sale& sale, const char* form, const std::string& party) {
+    wire::Operation consent = statement_about("asset/" + sale.file.asset, form);
+    add_stated_value(consent, "party", party);
+    return consent;
+}
+
 wire::Operation provision_statement(const std::string& asset, const ProvisionTerms& terms) {
     wire::Operation statement = statement_about("asset/" + asset, kProvisionForm);
     add_stated_value(statement, "way", terms.way);
@@ -288,6 +293,13 @@ wire::Operation provision_statement(const std::string& asset, const ProvisionTer
     }
     for (const std::string& office : terms.offices) {
         add_stated_value(statement, "office", office);
+    }
+    if (const EntrustingTerms& deal = terms.entrusting; !deal.platform.empty()) {
+        add_stated_value(statement, "platform", deal.platform);
+        add_stated_value(statement, "share", std::to_string(deal.basis_points));
+        add_stated_value(statement, "term", std::to_string(deal.term_ms));
+        add_stated_value(statement, "minimum-price",
+                         deal.currency.empty() ? "" : deal.price_min + ' ' + deal.currency);
     }
     return statement;
 }
@@ -313,6 +325,7 @@ Status add_provision_statement(const Session& session, const SellingParty& party
         return fail(Code::kContentMissing, session.say("this entry has no file yet; name one",
                                                        "该条目尚无文件，请指定文件"));
     }
+    SANQUAN_TRY(check_entrusting(session, party, sale));
     const bool asks_again =
         party.again && std::ranges::any_of(sale.way.answer.steps(), [](const api::SaleStep& step) {
             return step.refusal().code() == text(Code::kProvisionRefused);
@@ -325,6 +338,13 @@ Status add_provision_statement(const Session& session, const SellingParty& party
 
 Status add_recipients_moves(const Session& session, const SellingParty& party, const Sale& sale,
                             SaleMoves& moves) {
+    if (is_entrusted(sale)) {
+        SANQUAN_TRY(add_entrusting_moves(sale, moves));
+        if (sale.provision.is_in_force || sale.way.is_ready("entrust")) {
+            add_host_moves(party, sale, moves);
+        }
+        return {};
+    }
     if (!sale.way.is_done("process") && std::ranges::count(moves.steps, "process") == 0) {
         return {};
     }

@@ -1,4 +1,4 @@
-// A dataset that is provided instead of sold: open, on application or shared. It takes a sale's steps, without grant or listing.
+// A dataset that is provided instead of sold: open, on application, shared or entrusted. It takes a sale's steps, without a listing.
 #pragma once
 
 #include <string>
@@ -26,6 +26,7 @@ bool is_hosted(const SellingParty& party, const Sale& sale);
 // Whether nothing but the delivery is left.
 bool is_provision_complete(const Sale& sale);
 
+wire::Operation consent_for(const Sale& sale, const char* form, const std::string& party);
 wire::Operation provision_statement(const std::string& asset, const ProvisionTerms& terms);
 
 // A conflict instead, if the run would undo a withdrawal without --again.

@@ -43,6 +43,8 @@ struct SellingParty {
     std::set<std::string> hosted =
         {};                    // the assets that its host had when a run of `provide` began
     bool asks_owners = false;  // those of a minimum price may be sent a draft
+    std::map<std::string, std::string> platforms =
+        {};  // by sector, for `provide`; empty where there are several
 };
 
 constexpr std::uint64_t kAllHistory = std::numeric_limits<std::uint64_t>::max();
@@ -178,6 +180,17 @@ struct SaleInspection {
     bool has_changed_promise = false;
 };
 
+// Empty fields were not chosen.
+struct EntrustingTerms {
+    std::string platform;
+    std::uint32_t basis_points = 0;
+    std::uint64_t term_ms = 0;
+    std::string price_min;  // in minor units
+    std::string currency;
+
+    bool operator==(const EntrustingTerms&) const = default;
+};
+
 // What the owners state when they provide a dataset without a price.
 struct ProvisionTerms {
     std::string way;
@@ -185,6 +198,7 @@ struct ProvisionTerms {
     std::string terms_of_use;
     std::vector<std::string> conditions;
     std::set<std::string> offices;
+    EntrustingTerms entrusting = {};
 
     bool operator==(const ProvisionTerms&) const = default;
 };
@@ -246,6 +260,7 @@ struct Sale {
     boost::json::object refusal = {};           // the result of the refused operation
     bool is_provided = false;  // its steps lead to a provision instead of a listing
     ProvisionState provision = {};
+    EntrustingTerms entrusting = {};  // as the options say
 
     [[nodiscard]] bool is_api() const { return options.api.is_set; }
     [[nodiscard]] bool has_file() const {

@@ -13,6 +13,7 @@
 #include "client/support/visible.h"
 #include "client/trade/column_changes.h"
 #include "client/trade/edition_layout.h"
+#include "client/trade/sell/entrusting_plan.h"
 #include "client/trade/sell/file_inspection.h"
 #include "client/trade/sell/sale_quotas.h"
 #include "client/trade/sell/series_sale.h"
@@ -75,6 +76,12 @@ Status check_sold_identifiers(const Session& session, const Sale& sale) {
     // A changed file is not sold by this run; `publish` judges it.
     if (const auto found = unexplained_columns(inside.file, inside.explanations);
         !found.empty() && !sale.is_changed) {
+        if (is_entrusted(sale) && sale.file.asset.empty()) {
+            return fail(Code::kUndeclaredIdentifiers,
+                        session.say("{0} To entrust it as personal data, add --source personal.",
+                                    "{0}如按个人数据授权运营，请加 --source personal。",
+                                    unexplained_text(session, found)));
+        }
         // A new identifier would make an operator the owner.
         if (sale.is_provided || (!sale.way.owners.empty() && !sale.options.identifier.is_set &&
                                  !sale.way.owners.contains(sale.terms.seller))) {

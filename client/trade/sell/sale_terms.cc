@@ -13,6 +13,7 @@
 #include "client/support/write_file.h"
 #include "client/trade/sell/api_sale.h"
 #include "client/trade/sell/desensitising.h"
+#include "client/trade/sell/entrusting_plan.h"
 #include "client/trade/sell/listing_vat.h"
 #include "client/trade/sell/output_salt.h"
 #include "client/trade/sell/product_sale.h"
@@ -380,6 +381,7 @@ Status prepare_sale(Session& session, Ledger& ledger, const SellingParty& party,
     }
     SANQUAN_TRY(sale.is_provided ? read_provision_choices(session, sale) : Status());
     SANQUAN_TRY(settle_words(session, sale));
+    SANQUAN_TRY(sale.is_provided ? read_entrusting_choices(session, party, sale) : Status());
     SANQUAN_TRY(read_terms(session, party, sale));
     SANQUAN_TRY(read_vat_terms(session, party, sale));
     SANQUAN_TRY(read_series_terms(session, party, sale));

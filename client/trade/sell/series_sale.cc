@@ -108,7 +108,10 @@ Status read_series_state(Ledger& ledger, Sale& sale) {
                                           "/editions?limit=1")));
     SeriesState& series = sale.series;
     series.is_live = page.series().live();
-    series.is_approved = page.series().approved();
+    // An entrusted series needs no approval of its own.
+    series.is_approved = page.series().approved() ||
+                         (series.is_live && sale.way.answer.provision().entrusting().status() ==
+                                                api::EntrustingStatus::kEntrusted);
     series.frequency = page.series().frequency();
     series.first_date = page.editions().front().date();
     series.has_editions = page.count() > 1 || !series.first_date.empty();
@@ -126,7 +129,7 @@ bool is_left_to_seller(const SaleWay& way) {
     constexpr auto kSellersSteps = std::to_array<std::string_view>(
         {"grant", "license", "aggregate", "process", "withdraw", "unpause", "consent", "share"});
     for (const auto& step : way.answer.steps()) {
-        if (step.step() == "offer" || step.step() == "channel") {
+        if (step.step() == "offer" || step.step() == "channel" || step.step() == "serve") {
             break;
         }
         if (step.state() != api::SaleStepState::kDone &&

@@ -15,6 +15,7 @@
 #include "ledger/model/asset_code.h"
 #include "node/gateway/routes/routes.h"
 #include "node/gateway/views/asset_access.h"
+#include "node/gateway/views/entrusting_view.h"
 #include "node/gateway/views/listing.h"
 #include "node/gateway/views/provision_view.h"
 #include "node/gateway/views/split_at.h"
@@ -86,12 +87,23 @@ Result<Answer> show_provision(const RouteContext& context, const Call& call,
     const StateSnapshot state = context.ledger.state();
     SANQUAN_TRY(load_asset(state, code));
     json::object body;
-    SANQUAN_TRY(ProvisionView(context.ledger, state, call, viewer)
-                    .add_whole(context.indexes->provisions(), code, body));
+    ProvisionView provided(context.ledger, state, call, viewer);
+    SANQUAN_TRY(provided.add_whole(context.indexes->provisions(), code, body));
     if (body.empty()) {
         SANQUAN_TRY(readable_asset(state, code, viewer));
     }
-    return json_answer(stamp_of(state), std::move(body));
+    double work = 0;
+    if (const auto provision = provided.find(code);
+        provision && provision->way == ProvisionWay::kEntrusted && viewer &&
+        viewer->organisation == provision->provider) {
+        Lineage lineage(context.ledger, context.indexes->history(), viewer, state.height);
+        body["provision"].as_object()["ending"] =
+            entrusting_end_json(*state.view, provided.block(), code, *provision, lineage);
+        work = lineage.work();
+    }
+    Answer answer = json_answer(stamp_of(state), std::move(body));
+    answer.work += work;
+    return answer;
 }
 
 Result<Answer> list_provisions(const RouteContext& context, const Call& call,
@@ -103,7 +115,7 @@ Result<Answer> list_provisions(const RouteContext& context, const Call& call,
     }
     const auto way = call.parameter("way");
     if (way && !provision_way(*way)) {
-        return fail(Code::kBadRequest, "way: write open, application or shared");
+        return fail(Code::kBadRequest, "way: write open, application, shared or entrusted");
     }
     const auto show = [&](ProvisionView& provided, const wire::StatementRecord& record) {
         const auto provision = provided.find(record.asset());

@@ -30,6 +30,7 @@
 #include "node/gateway/views/series_view.h"
 #include "node/gateway/views/steps_view.h"
 #include "node/reports/agenda.h"
+#include "node/reports/steps/entrusting.h"
 #include "node/reports/steps/seller_choice.h"
 
 namespace sanquan::node {
@@ -93,7 +94,7 @@ Result<steps::Intent> read_intent(const Call& call, const ReadView& state) {
     }
     if (const auto way = call.parameter("way")) {
         intent.way = provision_way(*way);
-        if (!intent.way) {
+        if (!intent.way || intent.way == ProvisionWay::kEntrusted) {
             return fail(Code::kBadRequest, "way: write open, application or shared");
         }
     }
@@ -143,7 +144,7 @@ class StepReader {
         if (contracts::has_ended(asset.status()) ||
             (channel && channel->channel() != wire::CHANNEL_TRADE &&
              !find_provision(view_, contracts::question_context(block_), code)) ||
-            (contracts::share_of(asset, reader_) == 0 && !operates(code))) {
+            (contracts::share_of(asset, reader_) == 0 && !operates(code)) || has_lapsed(code)) {
             return json::object();
         }
         SANQUAN_TRY_ASSIGN(json::object shown, way(code, offices, {}));
@@ -212,6 +213,15 @@ class StepReader {
         }
         listing.mutable_terms()->set_sealed_only(contracts::is_sealed_only(view_, listing.id()));
         return to_json(listing);
+    }
+
+    // One task of `waiting` stands for all such datasets.
+    [[nodiscard]] bool has_lapsed(const std::string& code) const {
+        const contracts::Context now = contracts::question_context(block_);
+        const auto provision = find_provision(view_, now, code);
+        return provision && provision->way == ProvisionWay::kEntrusted &&
+               steps::entrusting_of(view_, now, code, *provision).status ==
+                   steps::Entrusting::Status::kLapsed;
     }
 
     [[nodiscard]] bool operates(const std::string& code) const {

@@ -10,17 +10,22 @@
 #include "contracts/gate/hosting.h"
 #include "contracts/market/orders/holding.h"
 #include "contracts/policy/statements.h"
+#include "contracts/rights/asset_records.h"
+#include "contracts/rights/asset_rules.h"
 #include "contracts/rights/editions.h"
+#include "contracts/rights/grant_chain.h"
 #include "contracts/rights/rights_query.h"
 #include "ledger/codec/json_format.h"
 #include "ledger/model/asset_code.h"
 #include "ledger/model/state_keys.h"
+#include "node/gateway/views/entrusting_view.h"
 #include "node/gateway/views/inspection_view.h"
 #include "node/gateway/views/open_file.h"
 #include "node/gateway/views/present_time.h"
 #include "node/gateway/views/readable_records.h"
 #include "node/gateway/views/statement_access.h"
 #include "node/reports/deals/licence_bar.h"
+#include "node/reports/steps/entrusting.h"
 #include "node/reports/steps/provision_operations.h"
 
 namespace sanquan::node {
@@ -68,6 +73,11 @@ void add_licence_state(const ReadView& view, const contracts::Context& now,
                        const wire::StatementRecord& consent, const std::string& party,
                        json::object& shown) {
     contracts::HeldLicence last;
+    if (const auto provision = find_provision(view, now, consent.asset());
+        provision && provision->in_force && provision->platform == party) {
+        last.grant = provision->grant;
+        last.until_ms = contracts::peek_term(view, last.grant)->valid_until_ms();
+    }
     for (const auto& licence : holding_of(view, now, consent.asset(), party).licences) {
         if (contracts::is_owners_gift(view, licence.grant) && licence.until_ms >= last.until_ms) {
             last = licence;
@@ -139,6 +149,10 @@ bool ProvisionView::reads(const contracts::Provision& provision) const {
 
 std::optional<contracts::Provision> ProvisionView::find(const std::string& code) const {
     auto provision = reports::provision_of(view(), now_, code);
+    // SECURITY: the share and the minimum price are the parties' own business.
+    if (provision && provision->way == ProvisionWay::kEntrusted) {
+        return reads(*provision) || is_viewer(provision->platform) ? provision : std::nullopt;
+    }
     // SECURITY: a revision may have narrowed the access level, while the statement still stands.
     if (!viewer_ && provision && provision->way == ProvisionWay::kOpen &&
         !contracts::is_open_data(view(), now_, code)) {
@@ -189,6 +203,20 @@ void ProvisionView::add_holding(const std::string& code, const std::string& part
     }
 }
 
+void ProvisionView::add_entrusting(const std::string& code, const contracts::Provision& provision,
+                                   json::object& shown) const {
+    shown["entrusting"] = entrusting_json(view(), now_, code, provision);
+    const bool is_held = is_viewer(provision.platform) && provision.in_force;
+    shown["held"] = is_held;
+    add_if_stated(shown, "grant", is_held ? provision.grant : "");
+    const std::string successor = steps::entrusting_of(view(), now_, code, provision).successor;
+    if (is_viewer(provision.provider) && !successor.empty() &&
+        !contracts::has_ended(contracts::peek_asset(view(), code)->status())) {
+        shown["renewal"] =
+            operations_to_sign(steps::renewal_operations(view(), now_, code, provision, successor));
+    }
+}
+
 json::object ProvisionView::dataset(const std::string& code,
                                     const contracts::Provision& provision) {
     const CatalogueEntry entry = load_entry(view(), code);
@@ -231,7 +259,9 @@ json::object ProvisionView::dataset(const std::string& code,
     if (!provision.offices.empty() && reads(provision)) {
         shown["offices"] = json::array(provision.offices.begin(), provision.offices.end());
     }
-    if (viewer_) {
+    if (provision.way == ProvisionWay::kEntrusted) {
+        add_entrusting(code, provision, shown);
+    } else if (viewer_) {
         add_holding(code, viewer_->organisation, shown);
     }
     return shown;

@@ -45,6 +45,7 @@ class ProvisionView {
     ProvisionView& operator=(const ProvisionView&) = delete;
 
     [[nodiscard]] const ReadView& view() const { return *state_.view; }
+    [[nodiscard]] const contracts::BlockContext& block() const { return block_; }
     [[nodiscard]] const contracts::Context& now() const { return now_; }
 
     // Nothing unless a provision stands and the viewer may know of it.
@@ -63,6 +64,8 @@ class ProvisionView {
         return viewer_ && viewer_->organisation == organisation;
     }
     [[nodiscard]] bool reads(const contracts::Provision& provision) const;
+    void add_entrusting(const std::string& code, const contracts::Provision& provision,
+                        boost::json::object& shown) const;
     void add_holding(const std::string& code, const std::string& party,
                      boost::json::object& shown) const;
 

@@ -8,10 +8,13 @@
 #include "contracts/core/records.h"
 #include "contracts/rights/asset_records.h"
 #include "contracts/rights/editions.h"
+#include "contracts/rights/rights_query.h"
 #include "ledger/codec/json_format.h"
 #include "ledger/model/fact_money.h"
 #include "ledger/model/form_words.h"
 #include "ledger/model/state_keys.h"
+#include "node/gateway/views/api_routes_view.h"
+#include "node/gateway/views/entrusting_view.h"
 #include "node/reports/steps/desensitising_steps.h"
 #include "node/reports/steps/tariffs.h"
 
@@ -32,7 +35,6 @@ struct StepWords {
 
 constexpr auto kStepWords = std::to_array<StepWords>({
 #define SANQUAN_STEP(Name, ...) {__VA_ARGS__},
-#include "node/gateway/views/api_routes_view.h"
 #include "node/reports/steps/steps.def"
 #undef SANQUAN_STEP
 });
@@ -191,6 +193,11 @@ json::object steps_subject_json(const steps::Question& question) {
             {"conditions", json::array(provision->conditions.begin(), provision->conditions.end())},
             {"offices", json::array(provision->offices.begin(), provision->offices.end())},
             {"in_force", provision->in_force}};
+        if (provision->way == ProvisionWay::kEntrusted) {
+            shown["provision"].as_object()["entrusting"] =
+                entrusting_json(question.state, contracts::question_context(question.block),
+                                question.asset, *provision);
+        }
         shown["obtainable"] =
             obtainable_way(question.state, question.block, question.asset).has_value();
     }

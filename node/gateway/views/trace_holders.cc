@@ -9,11 +9,14 @@
 
 #include "contracts/core/records.h"
 #include "contracts/market/delivery/included_editions.h"
+#include "contracts/policy/provision.h"
 #include "contracts/rights/asset_records.h"
 #include "contracts/rights/asset_rules.h"
 #include "contracts/rights/editions.h"
 #include "contracts/rights/sources.h"
+#include "contracts/rights/use_chain.h"
 #include "ledger/codec/json_format.h"
+#include "ledger/model/fetch_reference.h"
 #include "ledger/model/state_keys.h"
 #include "node/gateway/views/asset_access.h"
 #include "node/gateway/views/grant_terms.h"
@@ -34,12 +37,31 @@ constexpr double kTraceReadsPerToken = 100;
 
 }  // namespace
 
+json::array TraceHolders::fetched_editions(const contracts::HeldGrant& grant) {
+    const ReadView& view = *state_.view;
+    json::array fetched;
+    const std::uint32_t count =
+        grant.record.right() == wire::USAGE || !contracts::exists(view, keys::use(grant.id))
+            ? 0
+            : contracts::edition_count(view, grant.record.asset());
+    for (std::uint32_t number = 1; number <= count && ++read_ < kTraceReadsMax; ++number) {
+        if (contracts::exists(view, keys::reference(grant.record.holder(), contracts::kUseReference,
+                                                    fetch_reference(grant.id, number)))) {
+            fetched.emplace_back(number);
+        }
+    }
+    return fetched;
+}
+
 void TraceHolders::add_holder(const contracts::HeldGrant& grant, json::array& holders) {
     const ReadView& view = *state_.view;
     const contracts::Context now = contracts::question_context(block_);
     const wire::GrantRecord& record = grant.record;
     ++read_;
-    if (grant.state == Code::kGrantRevoked || grant.until_ms <= now.time.value) {
+    // A former platform still has what it fetched.
+    const json::array fetched = fetched_editions(grant);
+    if (fetched.empty() &&
+        (grant.state == Code::kGrantRevoked || grant.until_ms <= now.time.value)) {
         return;
     }
     // An owner that sells its own data grants itself the operation, which tells nobody anything.
@@ -55,6 +77,15 @@ void TraceHolders::add_holder(const contracts::HeldGrant& grant, json::array& ho
                        {"until_ms", std::to_string(grant.until_ms)}};
     if (const Code bar = reports::licence_bar(view, now, grant.id); bar != Code::kOk) {
         shown["blocked_by"] = text(bar);
+    }
+    if (!fetched.empty()) {
+        shown["fetched_editions"] = fetched;
+    }
+    if (const auto provision = record.right() == wire::USAGE
+                                   ? std::nullopt
+                                   : find_provision(view, now, record.asset());
+        provision && provision->grant == grant.id) {
+        shown["entrusted"] = true;
     }
     json::object terms;
     add_revenue_terms(state_, grant.id, viewer_, terms);

@@ -28,6 +28,7 @@ class TraceHolders {
     [[nodiscard]] double work() const;
 
   private:
+    boost::json::array fetched_editions(const contracts::HeldGrant& grant);
     void add_holder(const contracts::HeldGrant& grant, boost::json::array& holders);
 
     const StateSnapshot& state_;

@@ -16,6 +16,7 @@
 #include "ledger/model/asset_code.h"
 #include "ledger/model/state_keys.h"
 #include "node/reports/steps/desensitising_steps.h"
+#include "node/reports/steps/entrusting.h"
 #include "node/reports/steps/provision_steps.h"
 #include "node/reports/steps/series_facts.h"
 
@@ -299,7 +300,9 @@ void take_approval(Rehearsal& rehearsal, const wire::ListingRecord& listing) {
 std::vector<Step> office_steps(const Question& question) {
     Rehearsal rehearsal(question);
     take_certification(rehearsal);
-    take_reviews(rehearsal, {});
+    if (!is_reviewed_in_products(question.state, rehearsal.now(), question.asset)) {
+        take_reviews(rehearsal, {});
+    }
     if (const auto provision = visible_provision(question)) {
         take_channel(rehearsal, *provision);
     }

@@ -7,6 +7,7 @@
 #include "contracts/policy/statements.h"
 #include "contracts/rights/grant_chain.h"
 #include "ledger/model/state_keys.h"
+#include "node/reports/steps/entrusting.h"
 #include "node/reports/steps/seller_choice.h"
 
 namespace sanquan::steps {
@@ -109,16 +110,20 @@ std::vector<wire::Operation> withdrawal_operations(const ReadView& view,
                                                    const std::string& party) {
     const auto provision = find_provision(view, context, code);
     std::vector<wire::Operation> operations;
-    if (party.empty()) {
-        if (provision) {
-            operations.push_back(ending_of(provision->statement));
-        }
+    const bool ends_entrusting = provision && provision->way == ProvisionWay::kEntrusted &&
+                                 (party.empty() || party == provision->platform);
+    if (provision && (party.empty() || ends_entrusting)) {
+        operations.push_back(ending_of(provision->statement));
+    }
+    const std::string& holder = ends_entrusting ? provision->platform : party;
+    if (holder.empty()) {
         return operations;
     }
-    if (const auto consent = find_consent(view, context, kDeliveryConsentForm, code, party)) {
+    if (const auto consent = find_consent(view, context, kDeliveryConsentForm, code, holder)) {
         operations.push_back(ending_of(consent->id()));
     }
-    for (const std::string& grant : free_licences_of(view, context, code, party)) {
+    for (const std::string& grant :
+         (ends_entrusting ? operating_grants_of : free_licences_of)(view, context, code, holder)) {
         wire::RevokeRight& revocation = *operations.emplace_back().mutable_revoke_right();
         revocation.set_grant(grant);
         revocation.set_reason(kWithdrawalReason);

@@ -15,6 +15,7 @@
 #include "contracts/rights/rights_query.h"
 #include "ledger/model/asset_code.h"
 #include "ledger/model/state_keys.h"
+#include "node/reports/steps/entrusting.h"
 #include "node/reports/steps/provision_operations.h"
 
 namespace sanquan::steps {
@@ -22,6 +23,12 @@ namespace sanquan::steps {
 std::optional<contracts::Provision> visible_provision(const Question& question) {
     auto provision =
         find_provision(question.state, contracts::question_context(question.block), question.asset);
+    if (provision && provision->way == ProvisionWay::kEntrusted) {
+        // Whoever names the platform as the seller asks about a sale of the data itself.
+        const bool may_know =
+            question.insight == Insight::kWhole || question.reader == provision->platform;
+        return may_know && question.intent.seller != provision->platform ? provision : std::nullopt;
+    }
     if (provision && question.insight != Insight::kWhole &&
         (provision->way == ProvisionWay::kShared
              ? !std::ranges::binary_search(provision->offices, question.reader)
@@ -94,6 +101,41 @@ void take_sharing(Rehearsal& rehearsal, const contracts::Provision& provision,
             step.state = State::kLater;
         }
     }
+}
+
+void take_entrusting(Rehearsal& rehearsal, const contracts::Provision& provision,
+                     const std::vector<std::string>& owners) {
+    const Question& question = rehearsal.question;
+    const std::string& code = question.asset;
+    const contracts::Context now = rehearsal.now();
+    if (const auto [status, successor] = entrusting_of(question.state, now, code, provision);
+        status == Entrusting::Status::kLapsed && successor != provision.platform) {
+        rehearsal.steps.push_back(
+            {Kind::kEntrustAgain, successor.empty() ? State::kLater : State::kReady, owners});
+        return;
+    }
+    const auto asset = contracts::peek_asset(question.state, code);
+    const auto take = [&](Kind kind, bool is_done, const wire::Operation& move) {
+        if (is_done) {
+            rehearsal.done(kind);
+            return;
+        }
+        rehearsal.play({.kind = kind, .by = owners, .operation = move}, move);
+        // The ledger would take the consent earlier, but all three are signed together.
+        if (State& state = rehearsal.steps.back().state;
+            state == State::kReady && !contracts::is_certified(asset->status())) {
+            state = State::kLater;
+        }
+    };
+    take(Kind::kPlatformConsent,
+         find_consent(question.state, now, kDeliveryConsentForm, code, provision.platform)
+             .has_value(),
+         consent_operation(code, provision.platform));
+    take(Kind::kEntrust, !provision.awaits_grant,
+         entrusting_operation(question.state, now, code, provision));
+    wire::Operation licensing;
+    licensing.mutable_license_asset()->set_asset(code);
+    take(Kind::kEntrustLicense, asset->stage() >= wire::LICENSED, licensing);
 }
 
 void take_channel(Rehearsal& rehearsal, const contracts::Provision& provision) {

@@ -16,6 +16,10 @@ std::optional<Step> state_intent(const Question& question, Overlay& scratch);
 void take_sharing(Rehearsal& rehearsal, const contracts::Provision& provision,
                   const std::vector<std::string>& owners);
 
+// The consent, the grant and the stage by which data is entrusted.
+void take_entrusting(Rehearsal& rehearsal, const contracts::Provision& provision,
+                     const std::vector<std::string>& owners);
+
 // The authority's approval.
 void take_channel(Rehearsal& rehearsal, const contracts::Provision& provision);
 

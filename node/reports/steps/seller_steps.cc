@@ -78,11 +78,16 @@ class SellerSteps {
         take_certification(rehearsal_);
         if (!contracts::has_ended(asset_.status())) {
             take_amendments();
-            take_stages();
-            take_sharing(rehearsal_, provision, owners_);
-            take_reviews(rehearsal_, {});
-            take_first_edition(rehearsal_);
-            take_channel(rehearsal_, provision);
+            if (provision.way == ProvisionWay::kEntrusted) {
+                take_entrusting(rehearsal_, provision, owners_);
+                take_first_edition(rehearsal_);
+            } else {
+                take_stages();
+                take_sharing(rehearsal_, provision, owners_);
+                take_reviews(rehearsal_, {});
+                take_first_edition(rehearsal_);
+                take_channel(rehearsal_, provision);
+            }
             take_delivery(rehearsal_, provision);
         }
         way_.steps = std::move(rehearsal_.steps);

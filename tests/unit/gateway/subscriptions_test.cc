@@ -137,6 +137,10 @@ TEST_CASE("the routes of provided data answer as their table says", "[gateway][p
     run_route_table("provided.table");
 }
 
+TEST_CASE("entrusted data has its steps, its tasks and a successor") {
+    run_route_table("entrusted.table");
+}
+
 TEST_CASE("deletions and renewals are asked for as their table says", "[gateway][erasure]") {
     run_route_table("erasure.table");
 }

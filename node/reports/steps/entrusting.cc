@@ -1,0 +1,99 @@
+#include "node/reports/steps/entrusting.h"
+
+#include "contracts/core/records.h"
+#include "contracts/policy/statements.h"
+#include "contracts/rights/asset_records.h"
+#include "contracts/rights/grant_chain.h"
+#include "contracts/tenders/franchises.h"
+#include "ledger/model/asset_code.h"
+#include "ledger/model/state_keys.h"
+#include "node/reports/steps/provision_operations.h"
+
+namespace sanquan::steps {
+
+Entrusting entrusting_of(const ReadView& view, const contracts::Context& context,
+                         const std::string& code, const contracts::Provision& provision) {
+    using enum Entrusting::Status;
+    if (provision.in_force) {
+        const bool is_complete =
+            !provision.awaits_grant &&
+            contracts::peek_asset(view, code)->stage() >= wire::LICENSED &&
+            find_consent(view, context, kDeliveryConsentForm, code, provision.platform);
+        return {is_complete ? kEntrusted : kPending};
+    }
+    const auto exclusive = exclusive_franchise(view, context, sector_of(code));
+    if (exclusive && exclusive->record.platform() != provision.platform) {
+        return {kLapsed, exclusive->record.platform()};
+    }
+    if (provision.former_grant.empty()) {
+        return {kPending};
+    }
+    const auto former = contracts::peek_term(view, provision.former_grant);
+    // The owners have made this statement since.
+    if ((former->revoked_ms() != 0 ? former->revoked_ms() : former->valid_until_ms()) <
+        provision.made_ms) {
+        return {kPending};
+    }
+    if (former->franchise().empty() ||
+        running_franchise_of(view, context, sector_of(code), provision.platform)) {
+        return {kLapsed, provision.platform};
+    }
+    const auto running = running_franchises(view, context, sector_of(code));
+    return {kLapsed, running.size() == 1 ? running.front().record.platform() : ""};
+}
+
+wire::Operation entrusting_operation(const ReadView& view, const contracts::Context& context,
+                                     const std::string& code,
+                                     const contracts::Provision& provision) {
+    wire::Operation operation;
+    *operation.mutable_grant_right() = entrusting_grant(view, context, code, provision);
+    return operation;
+}
+
+std::vector<wire::Operation> renewal_operations(const ReadView& view,
+                                                const contracts::Context& context,
+                                                const std::string& code,
+                                                contracts::Provision provision,
+                                                const std::string& successor) {
+    std::vector<wire::Operation> operations;
+    wire::MakeStatement& terms = *operations.emplace_back().mutable_make_statement();
+    terms = contracts::find_statement(view, provision.statement)->terms();
+    terms.clear_reference();
+    terms.clear_content();
+    for (wire::Fact& value : *terms.mutable_values()) {
+        if (value.name() == "platform") {
+            value.set_value(successor);
+        }
+    }
+    provision.platform = successor;
+    operations.push_back(consent_operation(code, successor));
+    operations.push_back(entrusting_operation(view, context, code, provision));
+    if (contracts::peek_asset(view, code)->stage() < wire::LICENSED) {
+        operations.emplace_back().mutable_license_asset()->set_asset(code);
+    }
+    return operations;
+}
+
+std::vector<std::string> operating_grants_of(const ReadView& view,
+                                             const contracts::Context& context,
+                                             const std::string& code, const std::string& party) {
+    std::vector<std::string> found;
+    const auto held =
+        contracts::or_blank(contracts::peek<wire::HolderRecord>(view, keys::right(code, party)));
+    for (const std::string& id : held->grants()) {
+        const auto grant = contracts::peek_term(view, id);
+        if (grant->right() == wire::OPERATION_MANAGEMENT && grant->parent().empty() &&
+            grant->revoked_ms() == 0 && context.time.value < grant->valid_until_ms()) {
+            found.push_back(id);
+        }
+    }
+    return found;
+}
+
+bool is_reviewed_in_products(const ReadView& view, const contracts::Context& context,
+                             const std::string& code) {
+    return is_only_entrusted(view, context, code) &&
+           contracts::peek_asset(view, code)->stage() < wire::PROCESSED;
+}
+
+}  // namespace sanquan::steps

@@ -1,0 +1,44 @@
+// How far the entrusting of a dataset has come, and what its owners sign to renew or end it. Pure.
+#pragma once
+
+#include <cstdint>
+#include <string>
+#include <vector>
+
+#include "contracts/policy/provision.h"
+
+namespace sanquan::steps {
+
+struct Entrusting {
+    // kLapsed: the statement stands, but the platform's grant or franchise has ended.
+    enum class Status : std::uint8_t { kPending, kEntrusted, kLapsed };
+
+    Status status = Status::kPending;
+    std::string successor = {};  // after a lapse: who can operate it now, perhaps the same platform
+};
+
+// The provision's way is kEntrusted, here and below.
+Entrusting entrusting_of(const ReadView& view, const contracts::Context& context,
+                         const std::string& code, const contracts::Provision& provision);
+
+wire::Operation entrusting_operation(const ReadView& view, const contracts::Context& context,
+                                     const std::string& code,
+                                     const contracts::Provision& provision);
+
+// They entrust the dataset to the successor, on the same terms.
+std::vector<wire::Operation> renewal_operations(const ReadView& view,
+                                                const contracts::Context& context,
+                                                const std::string& code,
+                                                contracts::Provision provision,
+                                                const std::string& successor);
+
+// The rights to operate that the owners gave this party, and that have neither expired nor been revoked.
+std::vector<std::string> operating_grants_of(const ReadView& view,
+                                             const contracts::Context& context,
+                                             const std::string& code, const std::string& party);
+
+// Whether the dataset is entrusted and not prepared for a sale. The offices then review only its products.
+bool is_reviewed_in_products(const ReadView& view, const contracts::Context& context,
+                             const std::string& code);
+
+}  // namespace sanquan::steps
