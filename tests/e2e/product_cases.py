@@ -6,6 +6,8 @@ from guide import run_commands
 
 PRODUCTS = r"""
 sanquan practice --offices manual --delivery manual --console manual
+mkdir api; echo '{"is_guest": true}' > api/check
+python3 -m http.server 8080 --bind 127.0.0.1 --directory api > api.log 2>&1 &
 says() { local wanted=$1; shift; "$@" > said 2>&1 || { cat said; exit 1; }; cat said; grep -q -e "$wanted" said; }
 refuses() { local wanted=$1; shift; if "$@" > said 2>&1; then exit 1; fi; cat said; grep -q -e "$wanted" said; }
 sell() { sanquan sell "$@" --yes --as platform-company; }
@@ -58,13 +60,13 @@ refuses 'add --provider' sell stays.csv --from Guests "${terms[@]}"
 refuses UNDECLARED_IDENTIFIERS sell stays.csv --from Guests "${masking[@]}" "${terms[@]}"
 printf 'area,stays\nall,2\n' > stays.csv
 says 'attest consent' sell stays.csv --title Stays --from Guests --updates monthly "${masking[@]}" "${terms[@]}"
-says 'paid to.*Lake Weather.* 30.00%' sell --api Check --from Guests --url http://127.0.0.1:9 --no-probe --route 'GET /check' \
+says 'paid to.*Lake Weather.* 30.00%' sell --api Check --from Guests --url http://127.0.0.1:8080 --route 'GET /check' \
     --call-price 0.10:CNY --term 30d "${masking[@]}"
 decide sector-authority Stays Check --wait
 decide lake-ferry Stays Check
 decide secrecy-authority Stays Check
-paper lake-weather consent --of Guests --person 'all guests'
-for product in Stays Check; do paper platform-company consent --of $product --person 'all guests'; done
+paper lake-weather consent --of asset/Guests --person 'all guests'
+for product in Stays Check; do paper platform-company consent --of asset/$product --person 'all guests'; done
 list stays.csv
 list --api Check
 """
