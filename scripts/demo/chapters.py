@@ -89,11 +89,10 @@ def govern(stage, step, figures):
     opened, bids = governance.run_tenders(network, stage.market.tenders)
     for tender, terms in opened.items():
         step.note(bold(f"{terms.title.en} {terms.title.zh}"))
-        for bidder, opening in bids:
-            if opening["tender"] == tender:
-                step.note(f"  sealed bid of {amounts.shown(**opening['price'])} from {bidder}")
+        for bid in bids[tender]:
+            step.note(f"  sealed bid of {amounts.shown(**bid['price'])} from {bid['bidder']}")
         step.note(f"  {terms.winner} wins tender {tender} and the exclusive franchise for {terms.sector}.")
-    return {"bids": len(bids)}
+    return {"bids": sum(map(len, bids.values()))}
 
 
 def import_catalogues(stage, step, figures):

@@ -1,19 +1,20 @@
 """Parties and roles, a pilot sector, tenders with sealed bids, their awards and the franchises that follow."""
 
-import secrets
+import tempfile
+from pathlib import Path
 
 from . import cast
-from .network import Refused, digest
+from .network import Refused, accepted_subjects
 from .waiting import wait_for_block_time
 from .yunnan_names import invented
 
 # The notice is two periods, which are seconds on a demo chain; bidding and reveal are as long as the tender says.
 NOTICE_MS = 2_000
-LEAD_MS = 1_000   # until the operation stands in a block
-BIDDING_MS = 1_800
-REVEAL_MS = 1_800
-WINNING_BID = 880_000_00  # in fen, for the first tender
-BID_STEP = 30_000_00
+LEAD_MS = 1_500   # until the operation stands in a block
+BIDDING_MS = 2_500
+REVEAL_MS = 2_500
+WINNING_BID = 880_000  # in yuan, for the first tender
+BID_STEP = 30_000
 PACES = (1, 4, 12)
 TOO_LATE = ("NOTICE_TOO_SHORT", "BIDDING_NOT_OPEN", "REVEAL_NOT_OPEN")
 
@@ -59,16 +60,10 @@ def approve_pilot_sector(network):
             "reason": "the 20 sectors of the policy do not cover the catalogues' energy records"}}])
 
 
-def commitment(network, bidder, opening):
-    return network.json("bid-commitment", "--tender", opening["tender"], "--bidder", bidder,
-                        "--currency", opening["price"]["currency"], "--amount", opening["price"]["amount"],
-                        "--proposal", opening["proposal"], "--salt", opening["salt"])["commitment"]
-
-
-def send_each(network, operations):
-    """One transaction for each (sender, operation), all of which must be accepted."""
-    network.accept_all([{"as": sender, "mode": "ATOMIC", "operations": [operation]}
-                        for sender, operation in operations])
+def tender_commands(network, command, lines):
+    """Runs `sanquan tender COMMAND` with each list of words, all of which must be accepted. Returns their subjects."""
+    return accepted_subjects(network.for_each(
+        f"sanquan tender {command}", lines, lambda words: network.json("tender", command, *words, "--wait", "final", check=False)))
 
 
 def open_tenders(network, tenders, pace):
@@ -76,42 +71,49 @@ def open_tenders(network, tenders, pace):
     opens = network.now_ms() + NOTICE_MS + pace * LEAD_MS
     closes = opens + pace * BIDDING_MS
     ends = closes + pace * REVEAL_MS
-    ids = network.accept(cast.SECTOR_AUTHORITY, [{"open_tender": {
-        "reference": f"tender-{tender.sector}-{pace}", "sector": tender.sector,
-        "title": cast.text(*tender.title), "source": tender.source,
-        "bids_open_ms": str(opens), "bids_close_ms": str(closes), "reveal_ends_ms": str(ends),
-        "franchise_term_ms": str(3 * 365 * cast.DAY_MS), "exclusive": True}} for tender in tenders])
+    ids = tender_commands(network, "open", [
+        ["--reference", f"tender-{tender.sector}-{pace}", "--sector", tender.sector, "--source", tender.source,
+         "--title-zh", tender.title.zh, "--title-en", tender.title.en, "--term", "3y", "--exclusive",
+         "--bids-open", str(opens), "--bids-close", str(closes), "--reveal-ends", str(ends), "--as", cast.SECTOR_AUTHORITY]
+        for tender in tenders])
     return dict(zip(ids, tenders)), (opens, closes, ends)
 
 
 def bid(network, opened, moments):
-    """Two sealed bids for each tender, revealed after the close. Returns [(bidder, revealed bid)]."""
+    """Two sealed bids for each tender, revealed after the close."""
     opens, closes, ends = moments
-    bids = [(bidder, {"tender": tender, "price": cast.money("CNY", WINNING_BID + (rank - 5 * number) * BID_STEP),
-                      "proposal": digest(f"proposal of {bidder} for {tender}"), "salt": secrets.token_hex(32)})
-            for number, (tender, terms) in enumerate(opened.items())
-            for rank, bidder in enumerate((terms.winner, cast.RIVAL_PLATFORM))]
-    sealed = [(bidder, {"submit_bid": {"tender": opening["tender"], "commitment": commitment(network, bidder, opening)}})
-              for bidder, opening in bids]
-    wait_for_block_time(network, opens, "bidding to open")
-    send_each(network, sealed)
+    with tempfile.TemporaryDirectory() as folder:
+        bids, reveals = [], []
+        for number, (tender, terms) in enumerate(opened.items()):
+            for rank, bidder in enumerate((terms.winner, cast.RIVAL_PLATFORM)):
+                documents = Path(folder, f"{bidder}-{terms.sector}.txt")
+                documents.write_text(f"Proposal of {bidder} for {tender}\n", encoding="utf-8")
+                price = WINNING_BID + (rank - 5 * number) * BID_STEP
+                bids.append([tender, "--price", f"{price:,}.00:CNY", "--file", str(documents), "--as", bidder])
+                reveals.append([tender, "--as", bidder])
+        wait_for_block_time(network, opens, "bidding to open")
+        tender_commands(network, "bid", bids)
     wait_for_block_time(network, closes, "bidding to close")
-    send_each(network, [(bidder, {"reveal_bid": opening}) for bidder, opening in bids])
+    tender_commands(network, "reveal", reveals)
     wait_for_block_time(network, ends, "the deadline for revealing bids")
-    return bids
 
 
 def run_tenders(network, tenders):
-    """Tenders, bids, awards. Returns ({id: tender}, the bids). After a missed deadline it starts again, more slowly."""
+    """Tenders, bids, awards. Returns ({id: tender}, {id: its bids}). After a missed deadline it starts again, more slowly."""
+    authority = ("--as", cast.SECTOR_AUTHORITY)
     for pace in PACES:
         try:
             opened, moments = open_tenders(network, tenders, pace)
-            bids = bid(network, opened, moments)
+            bid(network, opened, moments)
             break
         except Refused as refused:
             if refused.code not in TOO_LATE or pace == PACES[-1]:
                 raise
-    send_each(network, [(cast.SECTOR_AUTHORITY, {"award_tender": {
-        "tender": tender, "winner": terms.winner, "reason": "lower price, complete proposal"}})
-        for tender, terms in opened.items()])
+            tender_commands(network, "cancel", [
+                [tender["id"], "--reason", "the periods were too short", *authority]
+                for tender in network.json("tender", "list", *authority)["tenders"] if tender["may_decide"]])
+    bids = {tender: network.json("tender", "show", tender, *authority)["bids"] for tender in opened}
+    tender_commands(network, "award", [
+        [tender, "--winner", lowest["bidder"], "--reason", "lower price, complete proposal", *authority]
+        for tender, (lowest, *_) in bids.items()])
     return opened, bids
