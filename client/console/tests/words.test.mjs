@@ -24,6 +24,7 @@ const VISITS = {
     'join?purpose=new_key',
     'settings/team/{buyer}',
     'market',
+    'tender',
     'policy',
     'trace',
     'verify',

@@ -36,7 +36,14 @@ export function go(page: string, id?: string, query?: Query): void {
 }
 
 const REAL_PAGES = new Map(
-  Object.entries({ asset: 'product', listing: 'product', order: 'order', dispute: 'dispute', proposal: 'proposal' }),
+  Object.entries({
+    asset: 'product',
+    listing: 'product',
+    order: 'order',
+    dispute: 'dispute',
+    proposal: 'proposal',
+    tender: 'tender',
+  }),
 );
 
 /** The best page for a state key such as `order/O-…`: its real page, or else its record. */

@@ -7,7 +7,7 @@ const GROUPS = {
   trade: ['shop', 'purchases', 'products', 'finance'],
   oversight: ['alert', 'report', 'market', 'bank'],
   data: ['asset', 'trace'],
-  governance: ['proposal', 'policy'],
+  governance: ['proposal', 'policy', 'tender'],
   settings: ['settings'],
 };
 // A public body can own, register and sell data as well.
@@ -16,8 +16,8 @@ const OFFICES: Record<string, string[] | undefined> = {
   exchange: GROUPS.trade,
   'settlement-bank': ['finance', 'bank'],
   auditor: ['shop', ...GROUPS.oversight, ...GROUPS.data, ...GROUPS.governance],
-  'informatisation-authority': [...AUTHORITY, ...GROUPS.oversight],
-  'sector-authority': [...AUTHORITY, 'alert', 'report', 'market'],
+  'informatisation-authority': [...AUTHORITY, ...GROUPS.oversight, 'tender'],
+  'sector-authority': [...AUTHORITY, 'alert', 'report', 'market', 'tender'],
   'secrecy-authority': [...AUTHORITY, 'alert'],
   'cyber-security-authority': [...AUTHORITY, 'alert'],
   'leading-group': [...AUTHORITY, 'proposal', 'market'],
@@ -36,7 +36,7 @@ export const isOfficeRole = (role: string) => pagesOfOffice(role) !== undefined;
 
 /** A visitor has no list of roles. An organisation with an empty one can still own and sell data. */
 export function entriesFor(roles?: string[], missing: string[] = []): Entry[] {
-  if (!roles) return ['shop', 'asset', 'market', 'verify', 'join'].map(alone);
+  if (!roles) return ['shop', 'asset', 'market', 'tender', 'verify', 'join'].map(alone);
   if (!roles.some(isOfficeRole)) return ['shop', 'inbox', 'purchases', 'products', 'finance', 'settings'].map(alone);
   const offered = ['inbox', 'settings', ...roles.flatMap((role) => pagesOfOffice(role) ?? GROUPS.trade)];
   const groups = Object.entries(GROUPS)

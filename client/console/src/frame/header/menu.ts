@@ -24,6 +24,7 @@ export const titles = computed<Record<string, string | undefined>>(() => ({
   alert: t('预警', 'Alerts'),
   report: t('月报', 'Monthly report'),
   proposal: t('提案', 'Proposals'),
+  tender: t('招标', 'Tenders'),
   asset: t('资产目录', 'Catalogue'),
   trace: t('数据追溯', 'Trace'),
   market: t('市场行情', 'Market'),

@@ -22,6 +22,7 @@ import { ANSWER_FORM } from '../../shared/records/statements';
 import { answerRequest, CONSENT_FORM } from '../../shared/reviews/file-requests';
 import { endedListingText, loadWay } from '../../shared/selling/way';
 import { attest } from '../../shared/statements/statement';
+import * as tenders from '../../shared/tenders/actions';
 import { answerAgreement, decideBreach } from './actions/agreements';
 import { custodyActions, custodyLink } from './actions/bank';
 import { customerActions, customerLink, editionOf } from './actions/customers';
@@ -117,9 +118,9 @@ export function taskActions(task: Task, { isBuyer, ruled, way, application }: Ba
     vote: () => vote(subject),
     ratify: () => [ratify(subject)],
     confirm: () => [decisions.confirm(subject)],
-    reveal: () => [decisions.reveal(subject)],
-    award: () => [decisions.award(subject), decisions.cancelTender(subject)],
-    'close-tender': () => [decisions.cancelTender(subject)],
+    reveal: () => [tenders.reveal(subject)],
+    award: () => [tenders.award(subject), tenders.cancelTender(subject)],
+    'close-tender': () => [tenders.cancelTender(subject)],
     approve: () => [approve(subject), refuse(subject)],
     deliver: () => [deliver(subject), cancel(subject)],
     accept: () => [accept(subject), complain(subject)],
@@ -158,6 +159,7 @@ export function taskHeading(task: Task): { words: string; isName: boolean } {
   const [table, id] = task.subject.split('/');
   let name = text({ zh: task.asset_title_zh, en: task.asset_title });
   if (task.kind === 'confirm') name = partyName(task.subject);
+  else if (task.subject.startsWith('T-')) name = text({ zh: task.title_zh, en: task.title });
   else if (table === 'organisation') name = partyName(id);
   else if (!name && id && /^\d{6}[A-Z]/.test(id)) name = assetTitle(id);
   return { words: name || titleOf(task) || kindName(task), isName: Boolean(name) };
@@ -192,6 +194,7 @@ export function taskLink(task: Task, { isBuyer }: Background = {}): string | und
   if (['copied', 'given-away', 'deletions-awaited'].includes(kind)) return link('trace', command.split(' ')[2]);
   if (kind === 'referral' && !subject.startsWith('ST-')) return link('alert', subject);
   if (kind === 'step' || kind === 'rejected') return link('product', subject, { tab: 'sale' });
+  if (subject.startsWith('T-')) return link('tender', subject);
   if (kind === 'vote') return link('proposal', subject);
   if (kind === 'confirm') return recordLink(`organisation/${subject}`);
   if (kind === 'negotiate') return link(isBuyer ? 'purchases' : 'products', 'offers');
@@ -201,8 +204,7 @@ export function taskLink(task: Task, { isBuyer }: Background = {}): string | und
   if (['decide-stop', 'judge-answer', 'ratify', 'revoked'].includes(kind)) return stopLink(subject);
   if (subject.startsWith('role/')) return recordLink(`organisation/${subject.split('/')[1]}`);
   if (subject.startsWith('ST-')) return recordLink(`statement/${subject}`);
-  const table =
-    / --(?:of )?(order|listing|tender)[ /]/.exec(command)?.[1] ?? /^sanquan (agreement) /.exec(command)?.[1];
+  const table = / --(?:of )?(order|listing)[ /]/.exec(command)?.[1] ?? /^sanquan (agreement) /.exec(command)?.[1];
   const key = table ? `${table}/${subject}` : /record show (\S+)/.exec(command)?.[1];
   return key ? recordLink(key) : task.asset && recordLink(`asset/${task.asset}`);
 }

@@ -16,6 +16,7 @@ const pages = computed(() =>
     asset: t('已登记的全部数据，包括未出售的。', 'All registered data, whether or not it is on sale.'),
     trace: t('一份数据从哪里来，到了谁手里。', 'Where data came from, and who has obtained it.'),
     market: t('成交量和价格走势。', 'Turnover and prices over time.'),
+    tender: t('特许经营权的招标公告、投标和结果。', 'Tenders for franchises, your bids and the results.'),
     policy: t('本网络的要求，以及作出声明的表单。', 'What this network requires, and the forms for statements.'),
     network: t('保存账本的服务器是否正常。', 'Whether the servers that keep the ledger are well.'),
   }).filter(([page]) => !entries.value.some((entry) => entry.pages.includes(page))),

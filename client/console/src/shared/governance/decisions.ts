@@ -1,6 +1,6 @@
 // The decisions of authorities, of the leading group, and of those who are asked to sign a draft.
 import { type api, encode, type wire } from '@sanquan/client';
-import { get, parseMoney, t, word } from '../../frame';
+import { get, t, word } from '../../frame';
 import { fingerprint } from '../../frame/fingerprint';
 import {
   action,
@@ -9,7 +9,6 @@ import {
   evidenceField,
   inDays,
   just,
-  priceField,
   primary,
   reasonField,
   withReason,
@@ -131,24 +130,3 @@ export const confirm = (id: string) =>
     ],
     operations: ({ keys, evidence }) => [{ confirm_organisation: { id, key_ids: keys.split(/\s+/), evidence } }],
   }));
-
-export const reveal = (tender: string) =>
-  primary(t('公开报价', 'Reveal the bid'), () => ({
-    fields: [
-      priceField('CNY'),
-      hexField('salt', t('投标时的盐值', 'Salt of your bid'), 64),
-      { name: 'proposal', kind: 'file', label: t('投标文件', 'Bid documents') },
-    ],
-    operations: ({ price, salt, proposal }) => [
-      { reveal_bid: { tender, price: parseMoney(price, 'CNY'), salt, proposal } },
-    ],
-  }));
-
-export const award = (tender: string) =>
-  primary(t('定标', 'Award'), () => ({
-    fields: [{ name: 'winner', kind: 'party', label: t('中标方', 'Winner') }, reasonField()],
-    operations: ({ winner, reason }) => [{ award_tender: { tender, winner, reason } }],
-  }));
-
-export const cancelTender = (tender: string) =>
-  action(t('取消招标', 'Cancel the tender'), () => withReason((reason) => ({ cancel_tender: { tender, reason } })));

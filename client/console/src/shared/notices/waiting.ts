@@ -13,6 +13,7 @@ const DECIDED_BY_SILENCE = [
   'ruling',
   'appeal',
   'revoked',
+  'reveal',
 ];
 export const ON_DISPUTE_PAGE = ['complaint', 'complained', 'panel', 'opinion', 'ruling', 'refer'];
 
@@ -85,5 +86,6 @@ export async function loadWaiting(): Promise<Waiting> {
 /** A page with the task's buttons. */
 export function waitingLink({ kind, subject }: WaitingTask): string {
   if (ON_DISPUTE_PAGE.includes(kind)) return link('dispute', subject);
+  if (subject.startsWith('T-')) return link('tender', subject);
   return subject.startsWith('O-') ? link('order', subject) : link('inbox', '', { kind });
 }

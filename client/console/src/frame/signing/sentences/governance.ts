@@ -3,6 +3,7 @@ import type { api, decoded } from '@sanquan/client';
 import { count, duration, money } from '../../format';
 import { t, text } from '../../language';
 import { parameterTitle, parameterValue, POLICY_PARAMETER } from '../../parameters';
+import { keptBid } from '../../sealed-bids';
 import type { Wordings } from './deed';
 import { listed, named, quoted, titled, when } from './marks';
 import { partyWordings } from './parties';
@@ -150,9 +151,16 @@ export const governanceWordings = {
       notes: [t(`投标时间为 ${from} 至 ${to}`, `Bids are taken from ${from} to ${to}`)],
     };
   },
-  async submit_bid({ tender }, read) {
+  async submit_bid({ tender, commitment }, read) {
     const name = await tenderText(tender, read);
-    return t(`向${name}提交密封投标`, `submit a sealed bid in ${name}`);
+    const price = keptBid(tender, commitment)?.reveal?.price;
+    const sum = price && money(price.amount, price.currency);
+    return {
+      does: sum
+        ? t(`向${name}提交密封投标，报价 ${sum}`, `submit a sealed bid of ${sum} in ${name}`)
+        : t(`向${name}提交密封投标`, `submit a sealed bid in ${name}`),
+      notes: [t('投标后不能更改或撤回', 'A bid cannot be changed or withdrawn')],
+    };
   },
   async reveal_bid({ tender, price }, read) {
     const name = await tenderText(tender, read);
