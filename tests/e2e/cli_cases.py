@@ -363,6 +363,7 @@ def bids(cli):
     cli.network.cli("tender", "reveal", *tender, "--price", "950000.00:CNY", *paper, "--salt", sealed["salt"], "--as", "data-exchange")
     shown = cli.answer(["tender", "show", *tender, "--file", str(documents), "--as", "sector-authority"])
     expect(f"the lowest comes first: {shown}", [bid["price"]["amount"] for bid in shown["bids"]] == ["90000000", "95000000"])
+    expect("3y are 1,095 days", shown["terms"]["franchise_term_ms"] == str(1095 * 86_400_000))
     expect("the documents are the platform's", [one["bidder"] for one in shown["documents"]] == ["X-PLATFORM-COMPANY"])
     cli.when_due("tender", "award")
 

@@ -158,7 +158,7 @@ void add_field(Subcommand* app, const Context& context, const std::shared_ptr<Ty
         return;
     }
     const std::string names =
-        field.former_flag.empty() ? flag : flag + ",--" + std::string(field.former_flag);
+        field.former_flag.empty() ? flag : "--" + std::string(field.former_flag) + ',' + flag;
     auto* option = app->add_option(field.positional ? std::string(field.flag) + ',' + names : names,
                                    typed->fields.values[index], about);
     option->expected(1, is_list(field.kind) ? 1'000 : 1)

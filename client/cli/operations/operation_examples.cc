@@ -79,6 +79,15 @@ std::string legs_text(const json::array& legs) {
     return text;
 }
 
+// Several whole years are written as years.
+std::string typed_duration(const std::string& milliseconds) {
+    const std::uint64_t year_ms = parse_duration_ms("1y").value_or(1);
+    const std::uint64_t length_ms = parse_duration_ms(milliseconds + "ms").value_or(0);
+    return length_ms > year_ms && length_ms % year_ms == 0
+               ? std::to_string(length_ms / year_ms) + 'y'
+               : milliseconds;
+}
+
 // What a person types after the flag for this value.
 std::string typed_value(FieldKind kind, const json::value& value, const json::object& fields) {
     std::string text;
@@ -91,9 +100,10 @@ std::string typed_value(FieldKind kind, const json::value& value, const json::ob
         case FieldKind::kRegion:
         case FieldKind::kPlace:
         case FieldKind::kTime:
-        case FieldKind::kDuration:
         case FieldKind::kFlag:
             return quoted(plain(value));
+        case FieldKind::kDuration:
+            return typed_duration(plain(value));
         case FieldKind::kOrganisation:
             return founder_alias(plain(value));
         case FieldKind::kMoney:

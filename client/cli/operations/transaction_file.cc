@@ -100,11 +100,14 @@ bool is_by(const wire::Signature& signature, const std::vector<PublicKey>& keys,
 
 // What the operation does, in words, where a command of its own says it.
 std::string about(const Context& context, std::string_view operation) {
-    const auto& commands = operation_commands();
-    const auto found = std::find_if(commands.begin(), commands.end(), [&](const auto& command) {
-        return command.operation == operation;
-    });
-    return found == commands.end() ? std::string() : context.say(found->about, found->about_zh);
+    for (const OperationGroup& group : operation_groups()) {
+        for (const OperationEntry& entry : group.entries) {
+            if (entry.sample.operation == operation) {
+                return context.say(entry.about, entry.about_zh);
+            }
+        }
+    }
+    return {};
 }
 
 }  // namespace

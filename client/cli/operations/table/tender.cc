@@ -43,7 +43,9 @@ OperationEntry submit_bid() {
     constexpr auto kExample = R"({
         "tender": "TENDER",
         "commitment": "9f86d081884c7d659a2feaa0c55ad015a3bf4f1b2b0b822cd15d6c15b0f00a08"})";
-    return {.sample = {"submit_bid", kPlatform, "", kExample}};
+    return {.sample = {"submit_bid", kPlatform, "", kExample},
+            .about = "Submit a sealed bid",
+            .about_zh = "提交密封投标"};
 }
 
 OperationEntry reveal_bid() {
@@ -51,7 +53,9 @@ OperationEntry reveal_bid() {
         "tender": "TENDER", "price": {"currency": "CNY", "amount": "990000"},
         "proposal": "9f86d081884c7d659a2feaa0c55ad015a3bf4f1b2b0b822cd15d6c15b0f00a08",
         "salt": "60303ae22b998861bce3b28f33eec1be758a213c86c93c076dbe9f558c11c752"})";
-    return {.sample = {"reveal_bid", kPlatform, "", kExample}};
+    return {.sample = {"reveal_bid", kPlatform, "", kExample},
+            .about = "Reveal your sealed bid",
+            .about_zh = "公开报价（开标）"};
 }
 
 OperationEntry award_tender() {
