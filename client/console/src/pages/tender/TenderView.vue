@@ -48,8 +48,8 @@ const actions = computed(() => {
             <p class="muted">
               {{
                 t(
-                  '公告发布前已加入的机构可以投标。开标前无人能看到报价；开标后也仅招标方和监管方可见。',
-                  'Organisations that joined before the notice may bid. Nobody sees a price before it is revealed, and then only the organiser and supervisors do.',
+                  '公告发布前已加入的机构可以投标。开标前无人能看到报价；开标后也不向其他投标方和公众显示。',
+                  'Organisations that joined before the notice may bid. Nobody sees a price before it is revealed, and it is never shown to rivals or visitors.',
                 )
               }}
             </p>
