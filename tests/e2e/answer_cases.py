@@ -19,7 +19,7 @@ def open_sale(trade: Trade, url: str) -> Json:
     year = datetime.datetime.now(datetime.timezone(datetime.timedelta(hours=8))).year - 1
     trade.run(SELLER, "attest", "public-disclosure", "--of", f"organisation/{trade.id_of(SELLER)}", "--set", f"year={year}",
               "--set", "revenue=1.00:CNY", "--set", "cost=1.00:CNY", "--file", paper)
-    trade.run("informatisation-authority", "attest", "fee-ceiling", "--of", "sector/S01", "--set", "amount=5.00:CNY", "--file", paper)
+    trade.run("informatisation-authority", "attest", "fee-ceiling", "--of", "sector/S01", "--set", "amount=0.50:CNY", "--file", paper)
     asset = trade.answer(SELLER, *SELL, *CHECK, "--url", url, "--source", "public", "--sector", "Tourism", "--term", "30d",
                          "--call-price", "0.10:CNY", "--example", "check/known", "--success", "code=200")["asset"]
     shown = trade.run(OFFICE, "approve").stdout

@@ -61,6 +61,10 @@ void tell_next_call(const Context& context, const CallFlags& flags,
     } else if (answer.response.status == 304) {
         buy::tell(context, context.say("Nothing has changed, and this call costs nothing.",
                                        "内容没有变化，本次调用不计费。"));
+    } else if (answer.response.status == 422) {
+        buy::tell(context,
+                  context.say("The service reports a failure, and this call costs nothing.",
+                              "服务返回失败，本次调用不计费。"));
     }
 }
 

@@ -322,7 +322,8 @@ void add_meanwhile(const Context& context, const trade::SellingParty& party,
             context.say("{0}, which still waits for the exchange",
                         "{0}，该挂牌尚在等待交易中心审核", visible(sale.way.listing)));
     }
-    if (sale.chosen.old_terms_sell || sale.way.on_sale) {
+    if ((sale.chosen.old_terms_sell || sale.way.on_sale) &&
+        trade::routes_for_review(party, sale).empty()) {
         lines.emplace_back(
             context.say("meanwhile", "审核期间"),
             party.has_rules_4

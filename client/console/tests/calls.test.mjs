@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 import { createHash, randomBytes } from 'node:crypto';
 import { after, before, test } from 'node:test';
 import { generateKey, toHex } from '../../typescript/dist/index.js';
-import { openDesk } from './clerk.mjs';
+import { fileOf, openDesk } from './clerk.mjs';
 import { barriers, sidewaysScrolling, watchReads, wrongWords } from './proofreader.mjs';
 import { startStage } from './stage.mjs';
 
@@ -201,4 +201,22 @@ test('a seller requires sealed delivery, and the page then names the program tha
     'The seller delivers only sealed',
   );
   assert.equal(await buyer.main.locator('[data-test=buy]').count(), 0);
+});
+
+test('an office reads a new route and its example answer, and reviews it', async () => {
+  const answer = '{"rain_mm": ***, "note": "<b>"}';
+  const route = { name: 'rain', method: 'GET', target: 'ab'.repeat(32), parameters: 'station', answer };
+  const values = Object.entries(route).map(([name, value]) => ({ name, value }));
+  await act(SELLER, 'make_statement', { form: 'api-route', subject: `asset/${api.asset}`, values });
+  const office = await clerkOf('X-SECRECY-AUTHORITY');
+  const record = `#/product/${api.asset}?tab=record`;
+  await read(office, record, 'routes', 'GET rain', 'New or changed', answer);
+  await office.visit('inbox');
+  await office.click('Record the review');
+  await office.fill({ Result: { option: 'passed' }, Evidence: fileOf('report.txt', 'No secrets.') });
+  await office.form.locator('[type=submit]').click();
+  await office.page.locator('[data-test=signing]').getByText(answer).waitFor();
+  await stage.shot(office.page, 'calls-routes-signing');
+  await stage.sign(office.page);
+  await read(office, record, 'routes-reviewed', /^Reviewed$/);
 });

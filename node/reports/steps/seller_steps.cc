@@ -302,8 +302,10 @@ class SellerSteps {
         terms.set_mode(wire::TRADE_MODE);
         *terms.mutable_price() = intent.price.currency().empty() ? least_price : intent.price;
         if (terms.price().currency().empty()) {
+            // One fen stays below every ceiling, but cannot be shared with owners.
+            const std::uint64_t call_price = way_.dues.empty() ? 1 : kUsualCallPrice;
             *terms.mutable_price() =
-                contracts::make_money("CNY", Amount(sells_calls() ? kUsualCallPrice : kUsualPrice));
+                contracts::make_money("CNY", Amount(sells_calls() ? call_price : kUsualPrice));
         }
         const auto pay = [&](wire::SplitPart part, const std::string& payee, std::uint64_t points) {
             if (points > 0) {

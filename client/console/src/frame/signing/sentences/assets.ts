@@ -23,8 +23,12 @@ async function factNotes({ owners, level, source_class, access = '' }: Facts, re
 function routeNote({ method, name, parameters, answer, reviewed }: api.StatedRoute): string {
   const route = quoted(`${method} ${name}${parameters && ` (${parameters})`}`);
   return (
-    (reviewed ? t(`路由${route}。`, `Route ${route}. `) : t(`新增或变更的路由${route}。`, `New or changed route ${route}. `)) +
-    (answer ? t('应答示例：', 'Example answer: ') + quoted(answer) : t('卖方未提供应答示例', 'The seller has given no example answer'))
+    (reviewed
+      ? t(`路由${route}。`, `Route ${route}. `)
+      : t(`新增或变更的路由${route}。`, `New or changed route ${route}. `)) +
+    (answer
+      ? t('应答示例：', 'Example answer: ') + quoted(answer)
+      : t('卖方未提供应答示例', 'The seller has given no example answer'))
   );
 }
 

@@ -143,7 +143,7 @@ watch(
         </details>
       </section>
       <StatedRoutes v-if="shown.api_routes" :routes="shown.api_routes" />
-      <AssetInspection v-else-if="me" :code="code" :asset="shown.asset" :is-office="!isMine && !!shown.review" />
+      <AssetInspection v-if="me" :code="code" :asset="shown.asset" :is-office="!isMine && !!shown.review" />
       <ReviewCard v-if="shown.review" :shown="shown" />
       <EditionList v-if="hasRules4()" :asset="code" :owners="shown.asset.owners" />
       <OwnersFile v-if="isMine" :code="code" />

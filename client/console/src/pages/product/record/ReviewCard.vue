@@ -16,7 +16,7 @@ const review = useLoad(() => loadReview(shown));
 <template>
   <div v-if="review.data" class="stack" :data-test="review.data.supervises ? 'supervision' : 'review'">
     <SampleView v-if="review.data.sample" :asset="shown.code" :seller="review.data.seller" signed />
-    <section v-if="!shown.api_routes" class="card stack">
+    <section class="card stack">
       <h2>{{ t('调阅数据', 'The file for your review') }}</h2>
       <p v-if="review.data.supervises" class="muted">
         {{

@@ -10,13 +10,19 @@ defineProps<{ routes: api.StatedRoute[] }>();
   <section class="card stack" data-test="stated-routes">
     <h2>{{ t('送审的接口路由', 'Routes for review') }}</h2>
     <p class="muted">
-      {{ t('买方只能取得应答，不能下载文件。示例由卖方提供，*** 表示隐去的值，× 后为条数。',
-        'Buyers get answers, and no file. In the seller’s examples, *** hides a value and × counts entries.') }}
+      {{
+        t(
+          '调用只返回应答，不提供文件。示例由卖方提供，*** 表示隐去的值，× 后为条数。',
+          'A call gives an answer, and no file. In the seller’s examples, *** hides a value and × counts entries.',
+        )
+      }}
     </p>
     <div v-for="route in routes" :key="route.statement" class="route">
       <p class="row">
         <strong class="code" translate="no">{{ visible(`${route.method} ${route.name}`) }}</strong>
-        <span class="badge" :class="{ warn: !route.reviewed }">{{ route.reviewed ? t('已审查', 'Reviewed') : t('新增或有变更', 'New or changed') }}</span>
+        <span class="badge" :class="{ warn: !route.reviewed }">{{
+          route.reviewed ? t('已审查', 'Reviewed') : t('新增或有变更', 'New or changed')
+        }}</span>
       </p>
       <p v-if="route.about" translate="no">{{ visible(route.about) }}</p>
       <p v-if="route.parameters">
