@@ -10,13 +10,15 @@ from gate_lib import CPP, code_only, finish, line_of, parse_root, read, tree_fil
 
 FOLDERS = ("client/trade/", "client/seller/", "client/bank/", "client/books/", "client/import/trades/",
            "client/cli/buy/", "client/cli/call/", "client/cli/sell/", "client/cli/bank/", "client/cli/books/")
-# These files decide nothing from an answer by string. An entry that is no longer needed fails the gate.
+# These files decide nothing from a node's answer by string. An entry that is no longer needed fails the gate.
 EXCEPTIONS = {
     "client/books/report_sheet.cc": "shows any table by the columns that it names",
     "client/cli/buy/offer_text.cc": "shows a listing's terms by the names of their protobuf fields",
+    "client/seller/calls/success_mark.cc": "reads the seller's own service, by the member that the seller names",
     "client/seller/s3_credentials.cc": "reads a store's file",
     "client/seller/served_files.cc": "reads TOML",
     "client/trade/sell/api_sale.cc": "reads the local note of a sale",
+    "client/trade/sell/example_answer.cc": "reads the seller's own service, only to warn",
     "client/trade/sell/openapi_document.cc": "reads the seller's own OpenAPI file",
     "client/trade/sell/sale_note.cc": "reads the local note of a sale",
 }
