@@ -114,7 +114,7 @@ class StepDuties {
         const contracts::Context& now = agenda_.source.context;
         const auto provision = find_provision(agenda_.state, now, code);
         if (!provision || provision->way != ProvisionWay::kEntrusted) {
-            return false;
+            return steps::is_taken_from_platform(agenda_.state, now, code);
         }
         using enum steps::Entrusting::Status;
         const auto status = steps::entrusting_of(agenda_.state, now, code, *provision).status;

@@ -47,22 +47,23 @@ bool agrees_to_correct(const Context& context, trade::Ledger& ledger, const Publ
     const std::string& asset = flags.request.asset;
     const auto customers = trade::load_list(ledger, "/v1/assets/" + asset + "/customers?limit=500",
                                             &api::CustomerPage::customers);
-    std::cerr << (flags.is_provided
-                      ? context.say(
-                            "This file replaces the present one of {0}, and is delivered once the "
-                            "secrecy authority has reviewed it.\nFor regular editions, make it a "
-                            "series first: sanquan provide --asset {0} --updates monthly{1}\n",
-                            "本文件将取代 {0} "
-                            "的现有文件，经保密部门审查后方可下载。\n如需定期发布新版次，请先改为系"
-                            "列：sanquan provide --asset {0} --updates 每月{1}\n",
-                            asset, flag_with("as", flags.as))
-                      : context.say("{0} is not a series, so this file replaces its present one. "
-                                    "Nobody can order it until the "
-                                    "secrecy authority has reviewed the change.\n",
-                                    "{0} "
-                                    "不是连续更新的系列，本文件将取代其现有文件。保密部门审查通过前"
-                                    "，该资产暂停接受订单。\n",
-                                    asset));
+    std::cerr
+        << (flags.is_provided
+                ? context.say(
+                      "This file replaces the present one of {0}, and is delivered after any "
+                      "review that it needs.\nFor regular editions, make it a "
+                      "series first: sanquan provide --asset {0} --updates monthly{1}\n",
+                      "本文件将取代 {0} "
+                      "的现有文件，须经审查的，审查通过后方可下载。\n如需定期发布新版次，请先改为系"
+                      "列：sanquan provide --asset {0} --updates 每月{1}\n",
+                      asset, flag_with("as", flags.as))
+                : context.say("{0} is not a series, so this file replaces its present one. "
+                              "Nobody can order it until the "
+                              "secrecy authority has reviewed the change.\n",
+                              "{0} "
+                              "不是连续更新的系列，本文件将取代其现有文件。保密部门审查通过前"
+                              "，该资产暂停接受订单。\n",
+                              asset));
     std::cerr << context.say(
         "It is recorded as your own processing under the standard {0} (--standard).\n",
         "此项更正将记录为贵方依据标准 {0} 所作的处理（--standard）。\n",

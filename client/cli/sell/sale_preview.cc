@@ -582,7 +582,10 @@ std::string sales_preview(Context& context, const trade::SellingParty& party,
             add_declarations(context, sale, lines);
             add_source_lines(context, sale, lines);
         } else {
-            lines.emplace_back(context.say("asset", "资产"), visible(sale.file.asset));
+            lines.emplace_back(context.say("asset", "资产"),
+                               sale.is_provided && !sale.has_file()
+                                   ? context.directory().asset(sale.file.asset)
+                                   : visible(sale.file.asset));
         }
         add_inside_lines(context, party, sale, lines);
         add_series_lines(context, sale, lines);

@@ -326,7 +326,8 @@ Status fetch_by(FetchReport& report, Buyer& buyer, const FetchOptions& options, 
         return buyer.stop(access.code, BuyObstacle::kNoLicence, {options.what});
     }
     if (access.is_operators &&
-        (access.code == Code::kProvisionEnded || access.code == Code::kAccessRawPublicData)) {
+        (access.code == Code::kProvisionEnded || access.code == Code::kFranchiseRequired ||
+         access.code == Code::kAccessRawPublicData)) {
         return fail(access.code,
                     buyer.session.say(
                         "{0} is not entrusted to you now. Its owner can entrust it with `sanquan "

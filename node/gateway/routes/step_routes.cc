@@ -144,7 +144,8 @@ class StepReader {
         if (contracts::has_ended(asset.status()) ||
             (channel && channel->channel() != wire::CHANNEL_TRADE &&
              !find_provision(view_, contracts::question_context(block_), code)) ||
-            (contracts::share_of(asset, reader_) == 0 && !operates(code)) || has_lapsed(code)) {
+            (contracts::share_of(asset, reader_) == 0 && !operates(code)) ||
+            has_left_platform(code)) {
             return json::object();
         }
         SANQUAN_TRY_ASSIGN(json::object shown, way(code, offices, {}));
@@ -215,11 +216,14 @@ class StepReader {
         return to_json(listing);
     }
 
-    // One task of `waiting` stands for all such datasets.
-    [[nodiscard]] bool has_lapsed(const std::string& code) const {
+    // One task of `waiting` stands for all that has lapsed, and a withdrawal leaves none.
+    [[nodiscard]] bool has_left_platform(const std::string& code) const {
         const contracts::Context now = contracts::question_context(block_);
         const auto provision = find_provision(view_, now, code);
-        return provision && provision->way == ProvisionWay::kEntrusted &&
+        if (!provision) {
+            return steps::is_taken_from_platform(view_, now, code);
+        }
+        return provision->way == ProvisionWay::kEntrusted &&
                steps::entrusting_of(view_, now, code, *provision).status ==
                    steps::Entrusting::Status::kLapsed;
     }

@@ -101,6 +101,9 @@ void TraceHolders::add_holder(const contracts::HeldGrant& grant, json::array& ho
             break;
         }
     }
+    if (!fetched.empty() && grant.state != Code::kOk) {
+        shown["newest_edition"] = fetched.back();
+    }
     holders.emplace_back(std::move(shown));
     ++shown_;
 }

@@ -90,10 +90,27 @@ std::vector<std::string> operating_grants_of(const ReadView& view,
     return found;
 }
 
+bool is_taken_from_platform(const ReadView& view, const contracts::Context& context,
+                            const std::string& code) {
+    if (!context.has(contracts::Change::kEntrusting) ||
+        contracts::peek_asset(view, code)->stage() != wire::LICENSED) {
+        return false;
+    }
+    const auto index = contracts::peek<wire::GrantIndexRecord>(view, keys::grants(code));
+    if (!index || index->grants().empty()) {
+        return false;
+    }
+    const std::string& newest = *index->grants().rbegin();
+    return contracts::entrusting_behind(view, contracts::peek_term(view, newest)->holder(),
+                                        newest) &&
+           !find_provision(view, context, code);
+}
+
 bool is_reviewed_in_products(const ReadView& view, const contracts::Context& context,
                              const std::string& code) {
-    return is_only_entrusted(view, context, code) &&
-           contracts::peek_asset(view, code)->stage() < wire::PROCESSED;
+    return is_taken_from_platform(view, context, code) ||
+           (is_only_entrusted(view, context, code) &&
+            contracts::peek_asset(view, code)->stage() < wire::PROCESSED);
 }
 
 }  // namespace sanquan::steps

@@ -37,7 +37,11 @@ std::vector<std::string> operating_grants_of(const ReadView& view,
                                              const contracts::Context& context,
                                              const std::string& code, const std::string& party);
 
-// Whether the dataset is entrusted and not prepared for a sale. The offices then review only its products.
+// Whether the owners have ended an entrusting, and have neither provided the data nor prepared a sale since.
+bool is_taken_from_platform(const ReadView& view, const contracts::Context& context,
+                            const std::string& code);
+
+// Whether the dataset is or was entrusted, and is not prepared for a sale. The offices then review only its products.
 bool is_reviewed_in_products(const ReadView& view, const contracts::Context& context,
                              const std::string& code);
 

@@ -189,9 +189,13 @@ void note_ended_provision(Rehearsal& rehearsal) {
     std::vector<Step>& steps = rehearsal.steps;
     const bool asks_about_sale =
         !question.intent.seller.empty() || !question.intent.price.currency().empty();
-    if (asks_about_sale || question.insight != Insight::kWhole ||
-        !contracts::approved_way(question.state, question.asset) ||
-        std::ranges::count(steps, State::kBlocked, &Step::state) == 0) {
+    if (asks_about_sale || question.insight != Insight::kWhole) {
+        return;
+    }
+    if (is_taken_from_platform(question.state, rehearsal.now(), question.asset)) {
+        std::erase_if(steps, [](const Step& step) { return step.state == State::kReady; });
+    } else if (!contracts::approved_way(question.state, question.asset) ||
+               std::ranges::count(steps, State::kBlocked, &Step::state) == 0) {
         return;
     }
     std::erase_if(steps, [](const Step& step) {
