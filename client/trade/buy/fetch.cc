@@ -10,7 +10,6 @@
 #include "client/trade/buy/edition_folder.h"
 #include "client/trade/buy/editions.h"
 #include "client/trade/buy/offer.h"
-#include "client/trade/sell/sale_records.h"
 #include "ledger/codec/json_format.h"
 #include "ledger/codec/state_asset.pb.h"
 #include "ledger/crypto/random.h"
@@ -306,9 +305,10 @@ void record_entrusted_fetch(Buyer& buyer, const FetchReport& report) {
     use.set_action(wire::AGGREGATE);
     use.set_count(1);
     use.set_reference(fetch_reference(use.grant(), std::max(report.edition, 1U)));
-    if (const auto known =
-            load_record_json(buyer.ledger, "reference/" + buyer.id() + "/use/" + use.reference());
-        known && !known->empty()) {
+    if (const auto known = api::RecordPage::read(buyer.ledger.get(
+            "/v1/records?key=" +
+            client::percent_encode("reference/" + buyer.id() + "/use/" + use.reference())));
+        known && !known->records().empty()) {
         return;
     }
     const auto sent =

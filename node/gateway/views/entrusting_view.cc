@@ -64,15 +64,15 @@ boost::json::object entrusting_json(const ReadView& view, const contracts::Conte
     boost::json::object shown{{"status", kEntrustingWords.at(static_cast<std::size_t>(status))},
                               {"basis_points", provision.basis_points},
                               {"term_ms", std::to_string(provision.term_ms)}};
-    const auto add_party = [&](const std::string& role, const std::string& id) {
+    const auto add_party = [&](const char* role, const char* name, const std::string& id) {
         if (const auto party =
                 contracts::peek<wire::OrganisationRecord>(view, keys::organisation(id))) {
             shown[role] = id;
-            shown[role + "_name"] = to_json(party->name());
+            shown[name] = to_json(party->name());
         }
     };
-    add_party("platform", provision.platform);
-    add_party("successor", successor);
+    add_party("platform", "platform_name", provision.platform);
+    add_party("successor", "successor_name", successor);
     if (provision.price_min) {
         shown["price_min"] = to_json(*provision.price_min);
     }
