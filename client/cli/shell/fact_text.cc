@@ -150,7 +150,9 @@ std::string policy_advice(const Context& context, const json::object& result) {
         *signers.Add() = word;
     }
     add(context.say("Who may sign: ", "签署方："), actors_text(signers, context.chinese));
-    add("", fact_named(result, "would_pass", "command"));
+    for (const auto& fact : member_objects(result, "would_pass")) {
+        add("", member_text(fact, "name") == "command" ? member_text(fact, "value") : "");
+    }
     add("sanquan statements show ", fact_named(result, "facts", "statement"));
     add("sanquan forms show ", form.find(' ') == std::string::npos ? form : "");
     add("sanquan requirements show ", fact_named(result, "facts", "requirement"));

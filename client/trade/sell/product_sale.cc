@@ -109,7 +109,10 @@ void inherit_declarations(Sale& sale) {
             !record.desensitised()) {
             sale.options.source.set_default("PERSONAL_DATA");
         }
-        has_public_data |= record.source_class() == api::SourceClass::kPublicData;
+        // The rules take an imported entry without a class for public data.
+        wire::SourceClass kind = wire::ENTERPRISE_DATA;
+        wire::SourceClass_Parse(record.source_class_text(), &kind);
+        has_public_data |= kind <= wire::PUBLIC_DATA;
     }
     if (has_public_data) {
         sale.options.source.set_default("PUBLIC_DATA");

@@ -42,7 +42,7 @@ std::string find_aggregating_grant(const Question& question, const contracts::Co
     return shorter;
 }
 
-// A product is guarded as strictly as its strictest source.
+// A product is guarded as strictly as its strictest source. An imported entry without a class counts as public data.
 wire::RegisterAsset rehearsed_product(const Question& question, const ProductIdea& idea) {
     wire::RegisterAsset product;
     wire::Dataset& dataset = *product.mutable_dataset();
@@ -59,7 +59,7 @@ wire::RegisterAsset rehearsed_product(const Question& question, const ProductIde
         dataset.set_access(std::max(dataset.access(), source->access()));
         if (source->source_class() == wire::PERSONAL_DATA && !source->desensitised()) {
             product.set_source_class(wire::PERSONAL_DATA);
-        } else if (source->source_class() == wire::PUBLIC_DATA &&
+        } else if (source->source_class() <= wire::PUBLIC_DATA &&
                    product.source_class() != wire::PERSONAL_DATA) {
             product.set_source_class(wire::PUBLIC_DATA);
         }
