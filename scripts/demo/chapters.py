@@ -9,7 +9,6 @@ from .progress import bold
 from .public_data import PublicData
 from .sealed import SealedSale
 from .subscription import Subscription
-from .waiting import wait_for_block_time
 
 VICTIM = "platform-company"
 
@@ -30,7 +29,6 @@ class Stage:
         self.loads = loads
         self.story = stages.Story(market.plot)
         self.imported = {}
-        self.certifiable_ms = 0
         self.replayed = None
         self.files = {}
         self.screens = []
@@ -102,7 +100,6 @@ def import_catalogues(stage, step, figures):
         step.note(f"{one.file}: {len(imported)} of {count['records']} {stage.market.kind} datasets registered "
                   f"for {count['organisations']} owners")
         step.note(f"  {count['pilot']} went to the pilot sector; {count['normalisations']:,} values were normalised.")
-    stage.certifiable_ms = stage.network.now_ms() + stages.NOTICE_MS
     figures.update(datasets_imported=len(stage.imported), datasets_revised=0)
     step.note("The demo invents a second edition and imports again. Only the difference is sent. 再次导入，只提交差异")
     for one in stage.market.catalogues:
@@ -114,17 +111,16 @@ def import_catalogues(stage, step, figures):
     step.note("The files import-*.report.jsonl explain what happened to each record.")
 
 
-def meet_requirements(stage, step, figures):
-    """A requirement of the policy refuses the listing until the statement that it names is made."""
+def meet_requirements(stage, step, figures, preview):
+    """The listing waits for the statements that the preview has named."""
     network, story = stage.network, stage.story
+    missing = {facts_of(one["refusal"])["requirement"]: one["sentence"] for one in preview["steps"] if one["step"] == "statement"}
+    for name, title in missing.items():
+        step.note(f"missing      {name}: {title['en']} {title['zh']}")
+    figures["requirement_refused"] = min(missing)
     policy.allow_fees(network, story.plot.sector)
     step.note(f"capped       public data may cost {amounts.shown('CNY', policy.FEE_CEILING)} at most, "
               "and the platform discloses its accounts 收费上限与年度披露")
-    refused = stages.listing_refused(network, story, "STATEMENT_MISSING")
-    name = figures["requirement_refused"] = facts_of(refused)["requirement"]
-    title = network.json("requirements", "show", name)["row"]["title"]
-    step.note(f"refused      a listing at {amounts.shown('CNY', stages.PRICE)}: {refused['code']}, requirement {name}")
-    step.note(f"             {title['en']} {title['zh']}")
     report = policy.report_quality(network, story.product)
     step.note(f"attested     an independent provider signs quality report {report} 质量评价")
 
@@ -136,29 +132,24 @@ def five_stages(stage, step, figures):
         title = network.json("asset", "show", source, "--as", cast.INFORMATISATION)["dataset"]["dataset"]["title"]
         step.note(f"source       {title['en']} {title['zh']}")
     step.note("claimed      both owners prove who they are and register their keys 认领")
-    wait_for_block_time(network, stage.certifiable_ms, "the imported assets' notice period")
-    for certificate in stages.certify(network, story.sources):
-        if certificate["profile"] != "demo":
-            raise AssertionError(f"a certificate of a demo chain must say so: {certificate}")
-        step.note(f"certified    {certificate['certificate']} until {certificate['valid_until'][:10]}, "
-                  f"profile {certificate['profile']} 确权")
-    stages.license_sources(network, story)
-    step.note(f"licensed     {story.sources[0]} and {story.sources[1]} 授权许可")
-    stages.aggregate(network, story)
-    step.note(f"aggregated   {story.product}, bound by the level and licence of both sources 整合汇集")
+    stages.entrust(network, story, stage.licences.folder)
+    step.note("entrusted    sanquan provide --entrust: each office states its share, and the platform fetches the files 授权运营")
+    policy.qualify_staff(network)
+    preview = stages.register_product(network, story, stage.licences.folder)
+    step.note(f"aggregated   sanquan sell --from: {story.product}, bound by the level and the shares of both sources 整合汇集")
     step.note(f"             {story.plot.title.en} {story.plot.title.zh}")
-    policy.engage_provider(network, story.product)
-    step.note("outsourced   under a registered contract, to staff with a credential 外包合同与从业资格")
-    stages.process(network, story)
-    step.note("processed    cleaned, then desensitised by an accredited provider 处理加工")
-    early = stages.listing_refused(network, story, "REVIEW_MISSING")
-    step.note(f"too early    a listing before the secrecy review is refused: {early['code']}, {early['zh']}")
-    stages.review(network, story)
-    step.note("reviewed     passed the secrecy and security reviews 保密与安全审查")
-    meet_requirements(stage, step, figures)
-    negotiation = stages.list_and_negotiate(network, story)
+    for owner, share in preview["dues"].items():
+        step.note(f"             {share / 100:g}% of each sale goes to {owner}")
+    stages.approve(network, story.product, cast.SECTOR_AUTHORITY)
+    stages.continue_sale(network, story)
+    for office in (cast.DESENSITISER, cast.SECRECY):
+        stages.approve(network, story.product, office)
+    step.note("processed    sanquan approve: an accredited provider confirms its desensitising, under a registered contract 处理加工")
+    step.note("reviewed     passed the secrecy review 保密审查")
+    meet_requirements(stage, step, figures, preview)
+    stages.list_product(network, story)
+    negotiation = stages.negotiate(network, story)
     step.note(f"listed       {story.listing}; negotiated in six messages: {negotiation} 挂牌")
-    stages.serve_product(network, story, stage.licences.folder)
     stages.trade(network, story, negotiation, stage.licences.folder)
     step.note(f"settled      {story.order}: the buyer downloads and accepts, and the {amounts.shown('CNY', stages.NEGOTIATED)} "
               "in escrow is paid out 清结算")

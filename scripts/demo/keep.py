@@ -51,5 +51,6 @@ def reopen_market(stage: Any) -> str:
     network.start()
     network.for_each("adding samples", stage.licences.small[stage.loads.samples :], stage.licences.show_sample)
     stage.calls.start_service()
-    services.serve(network.sanquan, network.directory, [*(seller.alias for seller in stage.licences.sellers), stages.PLATFORM_ALIAS])
+    services.serve(network.sanquan, network.directory, [*(seller.alias for seller in stage.licences.sellers), stages.PLATFORM_ALIAS,
+                                                        *stage.story.owners])
     return open_exchange(network)

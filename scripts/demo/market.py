@@ -35,7 +35,6 @@ class Plot:
     sources: tuple[str, str]
     identifier: str
     title: Name
-    keywords: tuple[str, ...]
     purpose: str
     application: Name
 

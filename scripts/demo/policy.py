@@ -1,6 +1,5 @@
 """The statements that the policy's requirements ask for when public data is processed and sold."""
 
-import secrets
 import time
 
 from . import cast
@@ -18,13 +17,9 @@ def attest(network: Network, signer: str, form: str, subject: str, **values: str
     return str(outcome["receipt"]["results"][0]["subject"])
 
 
-def engage_provider(network: Network, asset: str) -> None:
-    """Registers the contract for desensitising, and the credentialed person who does the work."""
-    provider = cast.DESENSITISER
-    staff = digest(secrets.token_hex(32) + "the provider's technician")
-    attest(network, cast.CYBER, "staff-credential", provider, staff=staff)
-    attest(network, cast.PLATFORM, "outsourcing-contract", asset, contractor=provider, scope="STEP_DESENSITISING", staff=staff)
-    attest(network, provider, "staff-assignment", asset, staff=staff)
+def qualify_staff(network: Network) -> None:
+    network.raw("attest", "staff-credential", "--of", cast.DESENSITISER, "--person", "the provider's technician",
+                "--evidence", digest("the technician's certificate"), "--as", cast.CYBER)
 
 
 def allow_fees(network: Network, sector: str) -> None:

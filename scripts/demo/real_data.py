@@ -28,7 +28,6 @@ PLOT = Plot(
     sources=("china-ncc", "china-mee"),
     identifier="yn-climate-risk-2026",
     title=Name("气候与环境风险综合数据", "Combined climate and environmental risk data"),
-    keywords=("climate", "environment", "risk"),
     purpose="climate-risk-service",
     application=Name("县域气候风险服务", "County climate risk service"),
 )

@@ -42,8 +42,8 @@ def grants(refusals):
     network, story = refusals.network, refusals.story
     owner, asset = story.owners[0], story.sources[0]
     now = network.now_ms()
-    refusals.expect("An owner grants the same exclusive right twice", owner, {"grant_right": {
-        "asset": asset, "holder": cast.PLATFORM, "right": "OPERATION_MANAGEMENT", "actions": ["AGGREGATE"],
+    refusals.expect("An owner grants exclusively what it has already granted", owner, {"grant_right": {
+        "asset": asset, "holder": cast.PLATFORM, "right": "OPERATION_MANAGEMENT", "actions": ["AGGREGATE"], "owners_basis_points": 2500,
         "exclusive": True, "valid_from_ms": str(now), "valid_until_ms": str(now + cast.DAY_MS)}}, "EXCLUSIVE_CLASH")
     refusals.expect("A platform grants a right that outlasts its own", cast.PLATFORM, {"grant_right": {
         "asset": asset, "holder": cast.OTHER_BUYER, "right": "USAGE", "actions": ["USE"],

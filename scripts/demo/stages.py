@@ -1,16 +1,11 @@
 """The five stages of one pair of sources, from the licence to the voucher."""
 
 import hashlib
-import os
 from pathlib import Path
 
 from . import cast, datasets, services
 from .network import accepted_subjects, digest, facts_of, results_of
-from .waiting import wait_for_block_time
 
-OPERATE = ["AGGREGATE", "PROCESS", "LIST", "PRICE", "SUBLICENSE"]
-PRODUCT_FILE = datasets.product_file()  # what processing yields is what is reviewed and delivered
-PRODUCT_CONTENT = hashlib.sha256(PRODUCT_FILE).hexdigest()
 PLATFORM_ALIAS = "platform-company"
 NOTICE_MS = 2_000        # the notice period of a demo chain
 PRICE = 120_000_00       # CNY, in fen
@@ -25,8 +20,8 @@ class Story:
         self.sources = []       # asset codes
         self.owners = []        # organisation ids
         self.grants = []
+        self.file = ""          # of the product
         self.product = ""       # the derived asset
-        self.product_grant = ""
         self.listing = ""
         self.order = ""
         self.usage_grant = ""
@@ -54,119 +49,63 @@ def claim(network, owners):
         for owner in owners], also=cast.LEADING_GROUP[:1])
 
 
-def certify(network, assets):
-    """Grading reviews, then certificates; answers what each certificate says, as {name: value}."""
-    network.accept(cast.SECTOR_AUTHORITY, [
-        {"review_grading": {"asset": asset, "level": "GENERAL", "evidence": digest(f"grading of {asset}")}}
-        for asset in assets])
-    outcome = network.submit(cast.SECTOR_AUTHORITY, [{"certify_asset": {"asset": asset}} for asset in assets])
-    accepted_subjects([outcome])
-    return [facts_of(result) for result in results_of(outcome)]
+def entrust(network, story, folder):
+    """Stage 1 授权许可: each office entrusts an invented file for its entry, and the platform fetches it."""
+    files = [Path(folder, f"source-{number}.csv") for number in (1, 2)]
+
+    def provide():
+        for file, owner, asset in zip(files, story.owners, story.sources):
+            network.raw("provide", str(file), "--asset", asset, "--entrust", "--share", "25%", "--term", "2y", "--yes", "--as", owner)
+
+    for number, file in enumerate(files, 1):
+        file.write_text("day,invented_count\n" + "".join(f"{day},{day * number * 31}\n" for day in range(1, 29)))
+    provide()
+    network.raw("approve", *story.sources, "--wait", "--as", cast.SECTOR_AUTHORITY)
+    provide()
+    services.serve(network.sanquan, network.directory, story.owners)
+    for file, asset in zip(files, story.sources):
+        network.raw("fetch", asset, "-o", str(file.with_name(f"fetched-{file.name}")), "--as", cast.PLATFORM)
 
 
-def licensed_purposes(story):
-    return [{"left_operand": "purpose", "operator": "isAnyOf", "right_operand": sorted([story.plot.purpose, "research"])}]
+def register_product(network, story, folder):
+    """Stage 2 整合汇集: one product out of both. Answers what the platform saw before it signed."""
+    story.file, contract = str(Path(folder, f"{story.plot.identifier}.csv")), Path(folder, "outsourcing-contract.txt")
+    Path(story.file).write_bytes(datasets.product_file())
+    contract.write_text("An invented contract for desensitising.\n")
+    first, second = story.sources
+    sale = network.json(
+        "sell", story.file, "--from", first, "--from", second, "--title", story.plot.title.en, "--title-zh", story.plot.title.zh,
+        "--provider", cast.DESENSITISER, "--tool", "arx", "--tool-version", "3.9.1", "--contract", str(contract),
+        "--price", f"{PRICE // 100}.00:CNY", "--term", "365d", "--until", "+90d", "--uses", "2", "--purpose", story.plot.purpose,
+        "--access", "members", "--tax", f"{cast.TAX_OFFICE}:600", "--yes", "--as", cast.PLATFORM)
+    story.product = sale["asset"]
+    grants = {one["asset"]: one["grant"] for one in sale["preview"]["inputs"]}
+    story.grants = [grants[source] for source in story.sources]
+    return sale["preview"]
 
 
-def license_sources(network, story):
-    """Stage 1 授权许可: each owner grants the platform the right to operate, and the platform takes up the licence."""
-    now = network.now_ms()
-    for owner, asset in zip(story.owners, story.sources):
-        [grant] = network.accept(owner, [{"grant_right": {
-            "asset": asset, "holder": cast.PLATFORM, "right": "OPERATION_MANAGEMENT", "actions": OPERATE,
-            "exclusive": True, "valid_from_ms": str(now), "valid_until_ms": str(now + 730 * cast.DAY_MS),
-            "delegation_depth": 2,
-            "constraints": licensed_purposes(story)}}])
-        story.grants.append(grant)
-        network.accept(cast.PLATFORM, [{"license_asset": {"asset": asset, "grant": grant}}])
+def approve(network, case, office):
+    network.raw("approve", case, "--wait", "--as", office)
 
 
-def aggregate(network, story):
-    """Stage 2 整合汇集: one product out of both, its licence within each input's."""
-    inputs = sorted(zip(story.sources, story.grants))
-    owners = sorted(story.owners)
-    [story.product] = network.accept(cast.PLATFORM, [{"aggregate_assets": {
-        "output": {
-            "dataset": {
-                "identifier": story.plot.identifier, "catalogue": "sanquan-demo",
-                "title": cast.text(*story.plot.title),
-                "description": digest("combined product description"),
-                "publisher": "platform-company", "media_type": "text/csv",
-                "accrual_periodicity": "R/P1D", "license": "by agreement", "access": "RESTRICTED_PUBLIC",
-                "keywords": story.plot.keywords, "issued": "2026-01-15", "modified": "2026-01-15"},
-            "owners": [{"organisation": owner, "basis_points": 5000} for owner in owners],
-            "sector": story.plot.sector, "region": "530000", "level": "GENERAL", "source_class": "PUBLIC_DATA",
-            "content": digest("combined content"), "responsible_officer": cast.PLATFORM},
-        "inputs": [{"asset": asset, "grant": grant} for asset, grant in inputs],
-        "constraints": licensed_purposes(story)}}],
-        also=owners)
-    wait_for_block_time(network, network.now_ms() + NOTICE_MS, "the product's notice period")
-    certify(network, [story.product])
-    now = network.now_ms()
-    first, second = story.owners
-    [story.product_grant] = network.accept(first, [{"grant_right": {
-        "asset": story.product, "holder": cast.PLATFORM, "right": "OPERATION_MANAGEMENT", "actions": OPERATE,
-        "exclusive": True, "valid_from_ms": str(now), "valid_until_ms": str(now + 700 * cast.DAY_MS),
-        "delegation_depth": 2,
-        "constraints": licensed_purposes(story)}}],
-        also=[second])
+def continue_sale(network, story):
+    return network.json("sell", story.file, "--yes", "--as", cast.PLATFORM)
 
 
-def process(network, story):
-    """Stage 3 处理加工: cleaning by the platform, desensitising by an accredited provider that signs its step."""
-    content, cleaned, safe = digest("combined content"), digest("cleaned content"), PRODUCT_CONTENT
-    network.accept(cast.PLATFORM, [{"process_asset": {
-        "asset": story.product, "grant": story.product_grant, "steps": [
-            {"kind": "STEP_CLEANING", "tool": "pandas", "tool_version": "1.5.3", "input": content, "output": cleaned,
-             "operator": cast.PLATFORM, "standard": "GBT-36344-2018"},
-            {"kind": "STEP_DESENSITISING", "tool": "arx", "tool_version": "3.9.1", "input": cleaned, "output": safe,
-             "operator": cast.DESENSITISER, "standard": "GBT-37964-2019"}]}}],
-        also=[cast.DESENSITISER])
+def list_product(network, story):
+    story.listing = continue_sale(network, story)["listing"]
+    services.serve(network.sanquan, network.directory, [PLATFORM_ALIAS])
+    approve(network, story.listing, cast.EXCHANGE)
 
 
-def review(network, story):
-    """Secrecy and security review: both before trade."""
-    until = str(network.now_ms() + 180 * cast.DAY_MS)
-    network.accept(cast.SECRECY, [{"record_review": {
-        "asset": story.product, "kind": "SECRECY", "passed": True, "evidence": digest("secrecy report"),
-        "valid_until_ms": until}}])
-    network.accept(cast.CYBER, [{"record_review": {
-        "asset": story.product, "kind": "SECURITY_REVIEW", "passed": True, "evidence": digest("security report"),
-        "valid_until_ms": until}}])
+def listing_operation(network, story, reference, asset=None):
+    """The terms of the product's listing once more, for those who may not offer them."""
+    terms = network.get(f"/v1/market/listings/{story.listing}", cast.PLATFORM)["listing"]["terms"]
+    return {"create_listing": terms | {"reference": reference, "asset": asset or story.product}}
 
 
-def listing_operation(network, story, reference, asset=None, grant=None, price=PRICE):
-    first, second = sorted(story.owners)
-    return {"create_listing": {
-        "reference": reference, "asset": asset or story.product, "grant": grant or story.product_grant,
-        "mode": "TRADE_MODE", "price": cast.money("CNY", price),
-        "split": [
-            {"part": "TAX", "organisation": cast.TAX_OFFICE, "basis_points": 600},
-            {"part": "EXCHANGE_FEE", "organisation": cast.EXCHANGE, "basis_points": 200},
-            {"part": "SERVICE_FEE", "organisation": cast.DESENSITISER, "basis_points": 700},
-            {"part": "OPERATOR", "organisation": cast.PLATFORM, "basis_points": 3500},
-            {"part": "OWNER", "organisation": first, "basis_points": 2500},
-            {"part": "OWNER", "organisation": second, "basis_points": 2500}],
-        "actions": ["USE"],
-        "constraints": [
-            {"left_operand": "count", "operator": "lteq", "right_operand": ["2"]},
-            {"left_operand": "purpose", "operator": "isAnyOf", "right_operand": [story.plot.purpose]}],
-        "licence_term_ms": str(365 * cast.DAY_MS), "valid_until_ms": str(network.now_ms() + 90 * cast.DAY_MS),
-        "exchange": cast.EXCHANGE, "purposes": [story.plot.purpose]}}
-
-
-def listing_refused(network, story, code):
-    """What the ledger answers to a listing that comes too early."""
-    [result] = results_of(network.submit(cast.PLATFORM, [listing_operation(network, story, "listing-0")]))
-    if result["code"] != code:
-        raise AssertionError(f"an early listing was answered with {result}, not {code}")
-    return result
-
-
-def list_and_negotiate(network, story):
-    """Listing, the exchange's compliance check, and a negotiation in the Dataspace Protocol's messages."""
-    [story.listing] = network.accept(cast.PLATFORM, [listing_operation(network, story, "listing-1")])
-    network.accept(cast.EXCHANGE, [{"change_listing": {"listing": story.listing, "change": "APPROVE"}}])
+def negotiate(network, story):
+    """A negotiation in the Dataspace Protocol's messages."""
     offer = cast.money("CNY", NEGOTIATED)
     [negotiation] = network.accept(cast.BUYER, [{"negotiate": {
         "listing": story.listing, "message": "REQUEST", "price": cast.money("CNY", 110_000_00),
@@ -187,17 +126,6 @@ def order_operation(network, story, reference, price, negotiation=""):
         "client_reference": reference, "listing": story.listing, "negotiation": negotiation,
         "price": cast.money("CNY", price), "delivery_deadline_ms": str(now + 600_000),
         "acceptance_deadline_ms": str(now + 1_200_000), "purpose": story.plot.purpose}}
-
-
-def serve_product(network, story, folder):
-    """The platform notes its file in the list of served files, as `sanquan sell` would, and starts its service."""
-    file, served = Path(folder, PLATFORM_ALIAS, f"{story.plot.identifier}.csv"), Path(network.directory, "serve", cast.PLATFORM)
-    for directory in (file.parent, served):
-        directory.mkdir(mode=0o700, parents=True)
-    file.write_bytes(PRODUCT_FILE)
-    (served / "files.toml").touch(mode=0o600)
-    (served / "files.toml").write_text(f'[[files]]\nasset = "{story.product}"\npath = "{os.path.relpath(file, served)}"\n')
-    services.serve(network.sanquan, network.directory, [PLATFORM_ALIAS])
 
 
 def trade(network, story, negotiation, folder):

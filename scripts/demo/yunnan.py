@@ -20,7 +20,6 @@ PLOT = Plot(
     sources=("dali-live-visitor-counts-at-scenic-sites", "lijiang-star-rated-hotel-occupancy"),
     identifier="northwest-yunnan-visitor-flows",
     title=Name("滇西北旅游客流综合数据", "Northwest Yunnan visitor flows"),
-    keywords=("hotels", "tourism", "visitors"),
     purpose="visitor-forecasting",
     application=Name("节假日客流预测服务", "Holiday visitor forecasts"),
 )
