@@ -47,6 +47,7 @@ sanquan_cases(thorough 1
   serve_on_a_server serve_rebuilds_its_folder serve_with_a_spare service_down slow_clock sm_features start_script subscription
   tariff tls_key_in_token trade_oddities vote_key_in_token waits_are_named whole_calls whole_trade wrong_network
   practice_sale practice_choices sell_product sold_series operated_series subscriptions_upgrade
+  franchise_story
   desensitised_products dated_plans_upgrade monthly_reports unwatched_subscription wrong_tables wrong_sm2_tables buy_kept_connection)
 sanquan_cases(thorough 2
   abstaining all_validators_lost clock_skew clocks_corrected clocks_step_back common_pause damaged_archive damaged_node
