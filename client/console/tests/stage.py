@@ -18,8 +18,8 @@ class Stage(Play):
         """A field that is null takes the place of a default, and is left out."""
         return super().attempt(signers, operation, **{name: value for name, value in fields.items() if value is not None})
 
-    def franchise(self, sector, platform):
-        award_franchise(self, sector, platform)
+    def franchise(self, sector, platform, days=1):
+        award_franchise(self, sector, platform, days)
 
     def stop_node(self, name):
         next(node for node in self.network.nodes if node.name == name).kill()

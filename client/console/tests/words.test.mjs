@@ -63,6 +63,8 @@ const VISITS = {
     'settings/notices',
     'products/import',
     'products/provide',
+    'products/entrusted',
+    'products/entrust',
     'product/{listing}',
     'product/{listing}?tab=sale',
     'product/{listing}?tab=customers',

@@ -84,10 +84,10 @@ def no_minority_stops_you(play):
     play.do([minor, major], "process_asset", asset=asset, grant=rival, steps=[step])
 
 
-def award_franchise(play, sector, platform):
+def award_franchise(play, sector, platform, days=1):
     tender = play.do(SA, "open_tender", reference=play.unique(), sector=sector, title={"en": sector}, exclusive=True,
                      bids_open_ms=later(5_000), bids_close_ms=later(9_000), reveal_ends_ms=later(13_000),
-                     franchise_term_ms=str(DAY))
+                     franchise_term_ms=str(days * DAY))
     sealed = play.cli("--json", "bid-commitment", "--tender", tender, "--bidder", platform, "--currency", "CNY",
                       "--amount", "1", "--proposal", digest("proposal"), "--salt", digest("salt"))
     play.when_due("BIDDING_NOT_OPEN", platform, "submit_bid", tender=tender, commitment=json.loads(sealed.stdout)["commitment"])

@@ -16,10 +16,12 @@ import { approve, refuse } from '../../shared/listings/actions';
 import { ON_DISPUTE_PAGE } from '../../shared/notices/waiting';
 import { accept, cancel, complain, deliver, settle } from '../../shared/orders/actions';
 import { applicationActions } from '../../shared/provision/applications';
+import { entrustAgain } from '../../shared/provision/entrusting';
 import { decideProvision } from '../../shared/provision/moves';
 import { loadRecord, myId, type Negotiation, type Order } from '../../shared/records/records';
 import { ANSWER_FORM } from '../../shared/records/statements';
 import { answerRequest, CONSENT_FORM } from '../../shared/reviews/file-requests';
+import { answerDesensitising } from '../../shared/selling/desensitising';
 import { endedListingText, loadWay } from '../../shared/selling/way';
 import { attest } from '../../shared/statements/statement';
 import * as tenders from '../../shared/tenders/actions';
@@ -28,7 +30,7 @@ import { custodyActions, custodyLink } from './actions/bank';
 import { customerActions, customerLink, editionOf } from './actions/customers';
 import { confirmDeletion, DELETION_FORM } from './actions/deletion';
 import { keyActions, keyLink } from './actions/keys';
-import { isAboutProvision, loadProvisionCase, type ProvisionCase } from './actions/provision';
+import { isAboutEntrusting, isAboutProvision, loadProvisionCase, type ProvisionCase } from './actions/provision';
 import { decideStop, judgeAnswer, ratify } from './actions/stops';
 
 export interface Kind {
@@ -143,6 +145,10 @@ export function taskActions(task: Task, { isBuyer, ruled, way, application }: Ba
     renew: () => [decisions.certify(subject)],
     grade: () => [decisions.grade(subject, flag('level'))],
     review: () => [decisions.review(subject, flag('kind'), flag('sector'))],
+    'entrust-again': () => [
+      entrustAgain(({ entrusting }) => (entrusting?.successor ?? entrusting?.platform) === subject),
+    ],
+    desensitise: () => answerDesensitising(subject),
     'decide-stop': () => decideStop(subject),
     'judge-answer': () => judgeAnswer(subject),
     ...customerActions(task),
@@ -158,7 +164,7 @@ const titleOf = (task: Task) => withoutJargon(text({ zh: task.title_zh, en: task
 export function taskHeading(task: Task): { words: string; isName: boolean } {
   const [table, id] = task.subject.split('/');
   let name = text({ zh: task.asset_title_zh, en: task.asset_title });
-  if (task.kind === 'confirm') name = partyName(task.subject);
+  if (task.kind === 'confirm' || isAboutEntrusting(task.kind)) name = partyName(task.subject);
   else if (task.subject.startsWith('T-')) name = text({ zh: task.title_zh, en: task.title });
   else if (table === 'organisation') name = partyName(id);
   else if (!name && id && /^\d{6}[A-Z]/.test(id)) name = assetTitle(id);
@@ -185,6 +191,7 @@ function stopLink(stop: string): string {
 export function taskLink(task: Task, { isBuyer }: Background = {}): string | undefined {
   const { kind, subject, command } = task;
   if (isDispute(task)) return link('dispute', subject);
+  if (isAboutEntrusting(kind)) return link('products', 'entrusted');
   if (isAboutProvision(kind)) return link('product', task.asset ?? subject);
   const special = customerLink(task) ?? keyLink(kind, subject) ?? custodyLink(kind, subject);
   if (special) return special;

@@ -17,12 +17,15 @@ const listing = computed(() => listings?.get(way.data?.listing ?? ''));
   <div data-test="product">
     <h2>
       <a :href="link('product', code)" translate="no">{{ title }}</a>
-      <span v-if="way.data?.provision" class="badge">{{ wayName(way.data.provision.way) }}</span>
+      <span v-if="way.data?.provision && !way.data.provision.entrusting" class="badge">{{
+        wayName(way.data.provision.way)
+      }}</span>
       <span v-if="state" class="badge" :class="state.tone">{{ state.title }}</span>
     </h2>
     <p v-if="way.error" class="muted">{{ errorText(way.error) }}</p>
     <p v-else-if="state?.tone === 'bad'" class="muted">{{ explain(state.steps[0].refusal?.code ?? '') }}</p>
     <p v-else-if="state?.name === 'review'" class="muted">{{ state.steps.map(stepTitle).join(t('、', ', ')) }}</p>
+    <slot />
   </div>
   <PriceTag v-if="listing" :terms="{ ...listing.terms, calls: listing.calls }" />
 </template>

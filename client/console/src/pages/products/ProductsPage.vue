@@ -6,30 +6,37 @@ import { titles } from '../../frame/header/menu';
 import ActionDialog from '../../shared/forms/ActionDialog.vue';
 import OffersTab from './OffersTab.vue';
 import ProductList from './ProductList.vue';
+import { FORMS } from './purpose';
 
+const EntrustedTab = defineAsyncComponent(() => import('./entrusted/EntrustedTab.vue'));
 const FilesTab = defineAsyncComponent(() => import('./files/FilesTab.vue'));
 const NewProduct = defineAsyncComponent(() => import('./new/NewProduct.vue'));
 const ProvidedTab = defineAsyncComponent(() => import('./ProvidedTab.vue'));
 const { id } = route;
-const provides = id === 'provide' || id === 'provide-table';
-const isNew = provides || id === 'new' || id === 'import';
+const form = FORMS.get(id);
+const headings = () => ({
+  sell: form?.isSheet ? t('批量登记', 'Register from a spreadsheet') : t('出售数据', 'Sell data'),
+  provide: t('提供数据', 'Provide data'),
+  entrust: t('授权平台公司运营', 'Entrust data to a platform'),
+  make: t('开发产品', 'Make a product'),
+});
 const tabs = computed(() =>
   [
     { id: '', title: t('我的产品', 'My products') },
     { id: 'offers', title: t('挂牌与议价', 'Listings and price talks') },
     ...(hasRules6() ? [{ id: 'provided', title: t('开放与共享', 'Provided data') }] : []),
+    ...(hasRules6() ? [{ id: 'entrusted', title: t('授权运营', 'Entrusted data') }] : []),
     ...(hasRules4() ? [{ id: 'files', title: t('代存文件', 'Hosted files') }] : []),
   ].map((tab) => ({ ...tab, href: link('products', tab.id) })),
 );
 </script>
 
 <template>
-  <div v-if="isNew">
+  <div v-if="form">
     <p class="eyebrow">
       <a :href="link('products')">{{ titles.products }}</a>
     </p>
-    <h1 v-if="provides">{{ t('提供数据', 'Provide data') }}</h1>
-    <h1 v-else>{{ id === 'new' ? t('出售数据', 'Sell data') : t('批量登记', 'Register from a spreadsheet') }}</h1>
+    <h1>{{ headings()[form.purpose] }}</h1>
   </div>
   <div v-else class="page-head">
     <h1>{{ titles.products }}</h1>
@@ -39,12 +46,13 @@ const tabs = computed(() =>
     </div>
   </div>
   <SignInPrompt v-if="!me" />
-  <PowerNotice v-else-if="isNew && !may('sell')" power="sell" />
-  <NewProduct v-else-if="isNew" :is-sheet="id === 'import' || id === 'provide-table'" :provides="provides" />
+  <PowerNotice v-else-if="form && !may('sell')" power="sell" />
+  <NewProduct v-else-if="form" v-bind="form" />
   <template v-else>
     <PageTabs :label="t('产品栏目', 'Sections of Products')" :current="id" :tabs="tabs" />
     <OffersTab v-if="id === 'offers'" />
     <ProvidedTab v-else-if="id === 'provided'" />
+    <EntrustedTab v-else-if="id === 'entrusted'" />
     <FilesTab v-else-if="id === 'files'" />
     <div v-else><ProductList /></div>
   </template>

@@ -4,31 +4,22 @@ import type { api } from '@sanquan/client';
 import { computed } from 'vue';
 import { count, link, LoadState, may, t, text, useLoad } from '../../frame';
 import ActionButtons from '../../shared/forms/ActionButtons.vue';
-import { primary } from '../../shared/forms/form';
 import ItemList from '../../shared/lists/ItemList.vue';
 import ApplicationList from '../../shared/provision/ApplicationList.vue';
 import { loadDownloads } from '../../shared/provision/downloads';
-import { preparationOf } from '../../shared/provision/moves';
+import { prepareAll } from '../../shared/provision/moves';
 import { loadList } from '../../shared/records/records';
-import { loadWay } from '../../shared/selling/way';
 import ProductRow from './ProductRow.vue';
 
-const ROUND_OPERATIONS = 300;
 const provided = useLoad(() =>
-  loadList('/v1/provisions', (page: api.ProvisionPage) => page.provisions, { side: 'provider' }),
+  loadList('/v1/provisions', (page: api.ProvisionPage) => page.provisions.filter((one) => !one.entrusting), {
+    side: 'provider',
+  }),
 );
 const reported = useLoad(loadDownloads);
 const unfinished = computed(() => provided.data?.filter(({ obtainable }) => !obtainable) ?? []);
 
-const signAll = () =>
-  primary(t('批量签署提供', 'Sign for all that are ready'), async () => {
-    const operations: ReturnType<typeof preparationOf> = [];
-    for (const { asset } of unfinished.value)
-      if (operations.length < ROUND_OPERATIONS) operations.push(...preparationOf(await loadWay(asset)));
-    if (!operations.length)
-      throw new Error(t('目前没有等待贵方签署的数据。', 'No dataset waits for your signature now.'));
-    return { operations: () => operations };
-  });
+const signAll = () => prepareAll(t('批量签署提供', 'Sign for all that are ready'), unfinished.value);
 </script>
 
 <template>

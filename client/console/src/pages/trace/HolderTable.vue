@@ -35,7 +35,7 @@ defineProps<{ asset: api.TracedAsset }>();
             <td><PartyName :id="one.holder" /></td>
             <td>
               <span class="badge" :class="{ warn: ['free', 'refunded'].includes(one.basis) }">{{
-                basisText(one.basis)
+                one.entrusted ? t('授权运营', 'Entrusted') : basisText(one.basis)
               }}</span>
               {{
                 one.owners_basis_points
@@ -43,7 +43,10 @@ defineProps<{ asset: api.TracedAsset }>();
                   : ''
               }}
             </td>
-            <td>{{ one.newest_edition ?? '–' }}</td>
+            <td v-if="one.fetched_editions?.length">
+              {{ t(`已取得第 ${one.fetched_editions.join('、')} 版`, `Fetched: ${one.fetched_editions.join(', ')}`) }}
+            </td>
+            <td v-else>{{ one.newest_edition ?? '–' }}</td>
             <td>
               <div v-if="one.blocked_by" class="muted">{{ barText(one.blocked_by) }}</div>
               <template v-else>{{ date(one.until_ms) }}</template>

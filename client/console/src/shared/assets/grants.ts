@@ -13,7 +13,8 @@ import {
   type Field,
   type Form,
 } from '../forms/form';
-import { loadRecords, type Asset, type Grant } from '../records/records';
+import { loadFranchises, sectorOf } from '../records/franchises';
+import type { Asset, Grant } from '../records/records';
 import { loadEarlierTerms } from './earlier-terms';
 
 // A browser's clock may run ahead of the ledger's, and the grant should be usable at once.
@@ -49,17 +50,6 @@ function holderFields(franchise?: api.FranchiseRecord): Field[] {
   ];
 }
 
-async function loadExclusiveFranchise(code: string): Promise<api.FranchiseRecord | undefined> {
-  const sector = code.slice(6, 9);
-  const now = ledgerTime();
-  return (await loadRecords<api.FranchiseRecord>('franchise/'))
-    .map(({ record }) => record)
-    .find(
-      (one) =>
-        one.exclusive && one.sector === sector && Number(one.valid_from_ms) <= now && now < Number(one.valid_until_ms),
-    );
-}
-
 function grantForm({ code, asset }: Asset, fields: Field[], terms: (answers: Answers) => wire.GrantRight): Form {
   return {
     fields,
@@ -72,7 +62,7 @@ function grantForm({ code, asset }: Asset, fields: Field[], terms: (answers: Ans
 }
 
 export async function operationForm(asset: Asset): Promise<Form> {
-  const holder = holderFields(await loadExclusiveFranchise(asset.code));
+  const holder = holderFields((await loadFranchises(sectorOf(asset.code))).find(({ exclusive }) => exclusive));
   const share: Field = {
     name: 'share',
     kind: 'number',

@@ -7,9 +7,15 @@ import { arrivals, fetchFile, stopFile, type NamedSource } from './arrival';
 import DifferenceNotice from './DifferenceNotice.vue';
 import { reachesSellers } from './seller';
 
-const { id } = defineProps<{ id: string; source?: NamedSource }>();
+const { id, source = undefined } = defineProps<{ id: string; source?: NamedSource }>();
+const emit = defineEmits<{ saved: [] }>();
 const arrival = computed(() => arrivals.get(id));
 const wasSaved = computed(() => arrival.value?.state === 'saved' || Boolean(recall('checked', id)));
+
+async function start() {
+  await fetchFile(id, source);
+  if (arrival.value?.state === 'saved') emit('saved');
+}
 
 function keepEvidence() {
   const { name, wrong } = arrival.value ?? {};
@@ -42,7 +48,7 @@ function keepEvidence() {
       <span v-else-if="wasSaved" class="badge good" role="status">{{
         t('已保存，指纹一致', 'Saved and checked')
       }}</span>
-      <button class="button" @click="fetchFile(id, source)">{{ t('下载', 'Download') }}</button>
+      <button class="button" @click="start">{{ t('下载', 'Download') }}</button>
     </template>
   </div>
 </template>

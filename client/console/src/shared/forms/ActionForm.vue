@@ -25,6 +25,7 @@ const keptAs = [route.page, route.id, keep ?? JSON.stringify(route.query), form.
 const forget = keepTyped(keptAs, typed);
 const files = keptFiles(keptAs);
 const { answers, added } = typed;
+defineExpose({ answers });
 const shares = toRef(typed, 'shares');
 const hasShares = computed(() => form.shares && (form.shares.asked?.(answers) ?? true));
 const isUnfolded = ref(false);
@@ -184,6 +185,7 @@ async function submit() {
       <ShareRows v-model="shares" :parts="form.shares.parts" />
       <p v-if="sharesMistake" class="desk-mistake" role="alert">{{ sharesMistake }}</p>
     </fieldset>
+    <slot name="summary" />
     <div v-if="form.preview" class="wide stats" role="status">
       <div v-for="[label, value] in form.preview(answers)" :key="label" class="stat">
         <span>{{ label }}</span

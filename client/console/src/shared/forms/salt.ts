@@ -1,11 +1,12 @@
 // The salts of personal data. Without one, anybody could test guesses about people against the public fingerprint.
-import { toHex } from '@sanquan/client';
+import { fromHex, toHex } from '@sanquan/client';
 import { download, t } from '../../frame';
-import { fileFingerprint } from '../../frame/fingerprint';
+import { fileFingerprint, fingerprint } from '../../frame/fingerprint';
 import type { Answers } from './form';
 
 const SALT_BYTES = 32;
 const ofThisVisit = new Map<string, string>();
+const makeSalt = () => toHex(crypto.getRandomValues(new Uint8Array(SALT_BYTES)));
 
 export function keepSalt(content: string, salt: string): void {
   ofThisVisit.set(content, salt);
@@ -47,9 +48,19 @@ export async function saltContent(
   if (!file || !isRawPersonal(asset)) return;
   // A second attempt with the same file must fit the salt that was saved at the first.
   const attempt = `for-${answers.content}`;
-  const salt = saltOf(attempt) || toHex(crypto.getRandomValues(new Uint8Array(SALT_BYTES)));
+  const salt = saltOf(attempt) || makeSalt();
   answers.content = await fileFingerprint(file, salt, onProgress);
   // ORDER: the salt is saved before the signature, because without it no file matches the ledger.
   if (!ofThisVisit.has(attempt)) download(`${file.name}.salt`, `${salt}\n`);
   for (const name of [attempt, answers.content]) keepSalt(name, salt);
+}
+
+/** In this browser the same name gets the same digest again, so that a renewal replaces the statement. */
+export function personDigest(name: string): string {
+  const person = `person-${fingerprint(name)}`;
+  const salt = saltOf(person) || makeSalt();
+  const digest = fingerprint(new Uint8Array([...fromHex(salt), ...new TextEncoder().encode(name)]));
+  if (!saltOf(person)) download(`${digest}.salt`, `${salt}\n`);
+  keepSalt(person, salt);
+  return digest;
 }

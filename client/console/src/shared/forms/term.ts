@@ -5,6 +5,7 @@ import { DAY_MS, type Field } from './form';
 // The ledger measures a term from its own clock, which may be behind this computer's.
 const CLOCK_MARGIN_MS = 60_000;
 const UNITS: [RegExp, number][] = [
+  [/^(年|y|years?)$/, 365 * DAY_MS],
   [/^(|天|日|d|days?)$/, DAY_MS],
   [/^(小时|时|h|hours?)$/, 3_600_000],
   [/^(分钟|分|min|minutes?)$/, 60_000],

@@ -1,9 +1,10 @@
-// Data that its owners provide without a price: what the node says of it, and the statement that provides it.
+// Data that its owners open, share or entrust: what the node says of it, and the statement that provides it.
 import type { api, wire } from '@sanquan/client';
 import { get, t } from '../../frame';
 import { answersTo, type Answers, type Field } from '../forms/form';
 import { valuesOf } from '../records/statements';
 import { bytesOf } from '../sheets/cells';
+import { entrustingValues, type EntrustingTerms } from './entrusting-terms';
 
 export type Provision = api.Provision;
 
@@ -13,6 +14,7 @@ export interface ProvisionTerms {
   terms?: string;
   conditions?: string[];
   offices?: string[];
+  entrusting?: EntrustingTerms & { until_ms?: string };
 }
 
 const WAYS = ['open', 'application', 'shared'];
@@ -23,6 +25,7 @@ export const loadProvision = async (code: string) =>
 
 export function wayName(way: string): string {
   if (way === 'open') return t('无条件开放', 'Open data');
+  if (way === 'entrusted') return t('授权运营', 'Operated by a platform');
   return way === 'application' ? t('有条件开放', 'On application') : t('部门共享', 'Shared between offices');
 }
 
@@ -35,12 +38,19 @@ export const checkLength = (answer: string) =>
 
 export const provisionOperation = (
   code: string,
-  { way, file, terms, conditions, offices }: ProvisionTerms,
+  { way, file, terms, conditions, offices, entrusting }: ProvisionTerms,
 ): wire.Operation => ({
   make_statement: {
     form: 'provision',
     subject: `asset/${code}`,
-    values: valuesOf({ way, file: oneLine(file), conditions, terms: oneLine(terms), office: [...new Set(offices)] }),
+    values: valuesOf({
+      way,
+      file: oneLine(file),
+      conditions,
+      terms: oneLine(terms),
+      office: [...new Set(offices)],
+      ...(entrusting && entrustingValues(entrusting)),
+    }),
   },
 });
 

@@ -12,6 +12,8 @@ export interface Plan {
   isSealed?: boolean;
   /** Present for a subscription. */
   series?: { historyMs: string; first?: EditionFile };
+  /** For a product whose file a provider must confirm. */
+  desensitising?: { provider: string; tool: string; tool_version: string };
   /** Only this browser has it, because nothing at this address could keep it for the company. */
   isLocal?: boolean;
 }

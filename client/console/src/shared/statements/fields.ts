@@ -3,6 +3,7 @@ import type { api, decoded } from '@sanquan/client';
 import { actorsText, keyOfId, loadRowsInForce, parseMoney, t, text } from '../../frame';
 import { ASSET_CODE, fieldTitle, isShare } from '../../frame/fields';
 import { basisPoints, type Field } from '../forms/form';
+import { personDigest } from '../forms/salt';
 import { loadRecords } from '../records/records';
 
 /** Genesis holds most codes of these lists, so their rows alone are not the choices. */
@@ -37,11 +38,27 @@ function numberInput({ least, most }: decoded.FormField): Partial<Field> {
   };
 }
 
+const isDigest = (answer: string) => /^[0-9a-f]{64}$/i.test(answer);
+/** The other fields about people repeat a digest that somebody else has made. */
+const namesPerson = ({ type, name, form, many }: decoded.FormField) =>
+  type === 'FIELD_DIGEST' && ['person', 'staff'].includes(name) && !form && !many;
+
+const personInput = (): Partial<Field> => ({
+  label: t('人员或名单', 'Person or list'),
+  hint: t(
+    '填写姓名、工号或名单名称。账本只记录其加盐摘要，盐值另存为文件。在别处登记过的，请粘贴原有摘要。',
+    'Enter a name or a number. The ledger gets only a salted digest, and the salt is saved as a file. For somebody who was recorded elsewhere, paste that digest.',
+  ),
+  check: (answer) =>
+    /^[0-9a-f]{32,}$/i.test(answer) && !isDigest(answer) && t('摘要应为 64 位。', 'A digest has 64 characters.'),
+});
+
 async function loadInput(field: decoded.FormField): Promise<Partial<Field>> {
   const checked = (isValid: (answer: string) => unknown, hint: string) => ({
     hint,
     check: (answer: string) => !isValid(answer) && hint,
   });
+  if (namesPerson(field)) return personInput();
   if (isShare(field))
     return checked(
       (answer) => basisPoints(answer) <= 10_000,
@@ -68,7 +85,7 @@ async function loadInput(field: decoded.FormField): Promise<Partial<Field>> {
       return { choices: await loadChoices(field.list) };
     case 'FIELD_DIGEST':
       return checked(
-        (answer) => /^[0-9a-f]{64}$/i.test(answer),
+        isDigest,
         t('请粘贴贵方为其保存的 64 位指纹。', 'Paste the fingerprint of 64 characters that you keep for it.'),
       );
     case 'FIELD_ORGANISATION':
@@ -99,5 +116,6 @@ export function ledgerValue({ name, type }: decoded.FormField, answer: string): 
   if (isShare({ name, type })) return String(basisPoints(answer));
   if (type === 'FIELD_RECORD') return recordKey(answer);
   if (type === 'FIELD_NUMBER') return String(BigInt(answer));
-  return type === 'FIELD_DIGEST' ? answer.toLowerCase() : answer;
+  if (type !== 'FIELD_DIGEST') return answer;
+  return isDigest(answer) ? answer.toLowerCase() : personDigest(answer);
 }

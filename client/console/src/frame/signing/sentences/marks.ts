@@ -1,6 +1,6 @@
 // A sentence is a string in which Unicode's isolates enclose what users wrote. `visible` removes these characters from
 // users' text, so a name cannot close its own marks and pose as the sentence around it.
-import { date, dateTime } from '../../format';
+import { date, dateTime, money } from '../../format';
 import { locale, t, visible } from '../../language';
 
 const [TITLE, QUOTE, NAME, END] = ['\u2066', '\u2067', '\u2068', '\u2069'];
@@ -30,3 +30,7 @@ export const until = (ms: string) => (Number(ms) ? t(`，至 ${when(ms)} 止`, `
 
 /** Chinese sets figures off with blanks, but has none beside its punctuation. */
 export const closed = (words: string) => t(`${words}。`.replace(/ *([，。；、：（）《》]) */g, '$1'), `${words}.`);
+
+/** A sum as a statement writes it. */
+export const sumOf = (value: string) =>
+  /^\d+ [A-Z]{3}$/.test(value) ? money(value.slice(0, -4), value.slice(-3)) : quoted(value);

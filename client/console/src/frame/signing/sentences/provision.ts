@@ -1,10 +1,29 @@
-// The statements by which data is provided without a price.
+// The statements by which data is opened, shared or entrusted.
+import { duration, percent } from '../../format';
 import { t } from '../../language';
-import type { Own } from './occasion';
+import type { Deed } from './deed';
+import { quoted, sumOf } from './marks';
+import type { Occasion, Own } from './occasion';
 import { subjectText } from './phrases';
 
+async function entrustingDeed({ read, about, take }: Occasion): Promise<Deed> {
+  const number = (name: string, show: (value: string) => string) =>
+    (/^\d+$/.test(take(name)) ? show : quoted)(take(name));
+  const [who, share, term] = [await read.party(take('platform')), number('share', percent), number('term', duration)];
+  const least = take('minimum-price') && sumOf(take('minimum-price'));
+  return {
+    does: t(`将${about}授权给${who}运营，分成 ${share}`, `entrust ${about} to ${who} for a share of ${share}`),
+    notes: [
+      least && t(`产品售价不得低于 ${least}`, `A product must cost at least ${least}`),
+      t(`期限最长 ${term}，可提前终止`, `It lasts ${term} at most, and can be ended earlier`),
+    ],
+  };
+}
+
 export const provisionDeeds: Record<string, Own> = {
-  provision({ about, take }) {
+  async provision(occasion) {
+    const { about, take } = occasion;
+    if (take('way') === 'entrusted') return entrustingDeed(occasion);
     const does = new Map([
       ['open', t(`将${about}向所有人无条件开放`, `open ${about} to everybody`)],
       ['application', t(`将${about}有条件开放，依申请提供`, `provide ${about} on application`)],

@@ -114,8 +114,14 @@ export const rightWordings = {
       ],
     };
   },
-  async record_use({ grant, count: uses, paid, purpose }, read) {
+  async record_use({ grant, count: uses, paid, purpose, reference }, read) {
     const title = await read.title((await read.grant(grant)).asset);
+    const edition = Number(uses) === 1 && !isPaid(paid) && !purpose && /^fetched\/[^/]+\/(\d+)$/.exec(reference)?.[1];
+    if (edition)
+      return {
+        does: t(`确认已取得${title}的第 ${edition} 版`, `confirm the receipt of edition ${edition} of ${title}`),
+        notes: [t('记为一次使用，所有权人可以查看', 'It counts as one use, which the owners can see')],
+      };
     const times = Number(uses) > 1 ? t(` ${count(uses)} 次使用`, `${count(uses)} uses`) : t('一次使用', 'one use');
     const does = isPaid(paid)
       ? t(`为${title}的${times}支付 ${money(paid)}`, `pay ${money(paid)} for ${times} of ${title}`)

@@ -7,14 +7,11 @@ import { refundOf } from '../../refunds';
 import { hasRules5 } from '../../state';
 import type { Deed, Wordings } from './deed';
 import { inspectionDeed, promiseDeed } from './inspections';
-import { quoted, until, when } from './marks';
+import { quoted, sumOf, until, when } from './marks';
 import type { Occasion, Own } from './occasion';
 import { readOrder, statementText, subjectText } from './phrases';
 import { provisionDeeds } from './provision';
 import { unless, type Reading } from './reading';
-
-const sumOf = (value: string) =>
-  /^\d+ [A-Z]{3}$/.test(value) ? money(value.slice(0, -4), value.slice(-3)) : quoted(value);
 
 async function alertText({ read, take }: Occasion): Promise<string> {
   const { tables } = await read.get<TablesOf<[{ asset?: string }]>>(

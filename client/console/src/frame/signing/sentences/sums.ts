@@ -1,7 +1,7 @@
 // One phrase for many deeds: those of a kind are counted, and their money is added up.
 import type { decoded } from '@sanquan/client';
 import { lineKindName } from '../../custody';
-import { count, money } from '../../format';
+import { count, money, percent } from '../../format';
 import { t, word } from '../../language';
 import { rowTitle } from '../../rules';
 import { OPEN_DEEDS_MAX, type Deed, type Operations } from './deed';
@@ -82,7 +82,12 @@ const PHRASES: { [Name in Exclude<keyof Operations, CountedByName>]: Phrase<Oper
   cast_vote: (n, { approve }) =>
     approve ? t(`赞成 ${n} 项提案`, `vote for ${n} proposals`) : t(`反对 ${n} 项提案`, `vote against ${n} proposals`),
   make_statement(n, { form: key, negative, values }) {
-    if (key === 'provision' && values.some(({ name, value }) => name === 'way' && value === 'open'))
+    const valueOf = (field: string) => values.find(({ name }) => name === field)?.value;
+    if (key === 'provision' && valueOf('way') === 'entrusted') {
+      const share = percent(Number(valueOf('share')));
+      return t(`将 ${n} 项数据授权运营（分成 ${share}）`, `entrust ${n} datasets for a share of ${share}`);
+    }
+    if (key === 'provision' && valueOf('way') === 'open')
       return t(`将 ${n} 项数据无条件开放`, `provide ${n} datasets to everybody`);
     const form = rowTitle('form', key);
     return t(

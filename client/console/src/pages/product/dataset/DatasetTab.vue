@@ -1,4 +1,4 @@
-<!-- Data without a price, as a visitor, an applicant or another office sees it. -->
+<!-- Data without a price, as a visitor, an applicant, another office or a platform sees it. -->
 <script setup lang="ts">
 import { computed } from 'vue';
 import {
@@ -17,6 +17,7 @@ import InspectionCard from '../../../shared/inspection/InspectionCard.vue';
 import { linesOf, type Provision } from '../../../shared/provision/provision';
 import ProvisionFacts from '../../../shared/provision/ProvisionFacts.vue';
 import AccessCard from './AccessCard.vue';
+import EntrustedCard from './EntrustedCard.vue';
 import FileCheck from './FileCheck.vue';
 import FirstRows from './FirstRows.vue';
 import OpenCard from './OpenCard.vue';
@@ -45,7 +46,8 @@ const inspections = computed(() => inspectionsIn(provision));
         :title="t('目前无法获取该数据', 'This data cannot be obtained now')"
         >{{ explain(provision.state) }}</NoticeBar
       >
-      <AccessCard v-if="!isOpen" :provision="provision" />
+      <EntrustedCard v-if="provision.entrusting" :provision="provision" />
+      <AccessCard v-else-if="!isOpen" :provision="provision" />
       <template v-else-if="provision.obtainable">
         <OpenCard :provision="provision" />
         <FileCheck :asset="provision.asset" />

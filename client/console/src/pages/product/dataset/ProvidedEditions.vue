@@ -5,7 +5,7 @@ import DownloadButton from '../../../shared/downloads/DownloadButton.vue';
 import { reachesSellers } from '../../../shared/downloads/seller';
 import EditionList from '../../../shared/editions/EditionList.vue';
 import type { Provision } from '../../../shared/provision/provision';
-import { editionPath, sourceOf } from './sources';
+import { confirmReceipt, editionPath, sourceOf } from './sources';
 
 defineProps<{ provision: Provision }>();
 </script>
@@ -16,7 +16,12 @@ defineProps<{ provision: Provision }>();
       <a v-if="provision.way === 'open'" class="button" :href="editionPath(provision, edition)" download>{{
         t('下载', 'Download')
       }}</a>
-      <DownloadButton v-else :id="`${provision.asset}/${edition.number}`" :source="sourceOf(provision, edition)" />
+      <DownloadButton
+        v-else
+        :id="`${provision.asset}/${edition.number}`"
+        :source="sourceOf(provision, edition)"
+        @saved="confirmReceipt(provision, edition.number)"
+      />
     </template>
   </EditionList>
 </template>

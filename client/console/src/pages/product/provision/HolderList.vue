@@ -9,8 +9,12 @@ import { loadDownloads } from '../../../shared/provision/downloads';
 import { loadList } from '../../../shared/records/records';
 import { withdrawAccess } from './actions';
 
-/** The record of holders outlasts a withdrawal. */
-const { code, isProvided } = defineProps<{ code: string; isProvided?: boolean }>();
+/** The record of holders outlasts a withdrawal. A `platform` loses its access by the end of the entrusting. */
+const {
+  code,
+  isProvided,
+  platform = undefined,
+} = defineProps<{ code: string; isProvided?: boolean; platform?: string }>();
 const holders = useLoad(() => loadList(`/v1/assets/${code}/holders`, (page: api.DataHolderPage) => page.holders));
 const isShown = computed(() => isProvided || Boolean(holders.data?.length));
 const reported = useLoad(async () => (isShown.value ? loadDownloads() : undefined));
@@ -53,7 +57,7 @@ const downloadsBy = (holder: string) =>
           <p v-if="item.end_reason" translate="no">{{ visible(item.end_reason) }}</p>
         </div>
         <ActionButtons
-          v-if="item.role !== 'host' && item.withdrawal?.length && may('sell')"
+          v-if="item.role !== 'host' && item.holder !== platform && item.withdrawal?.length && may('sell')"
           :actions="[withdrawAccess(item)]"
         />
       </ItemList>

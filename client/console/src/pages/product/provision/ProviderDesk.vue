@@ -14,6 +14,6 @@ defineProps<{ entry: api.Asset; takesApplications: boolean }>();
     <h2>{{ t('申请', 'Applications') }}</h2>
     <ApplicationList side="provider" :asset="entry.code" />
   </section>
-  <HolderList :code="entry.code" is-provided />
+  <HolderList :code="entry.code" :platform="entry.provision?.entrusting?.platform" is-provided />
   <EditionList :asset="entry.code" :owners="entry.asset.owners" />
 </template>

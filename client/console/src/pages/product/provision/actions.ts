@@ -4,12 +4,31 @@ import { t } from '../../../frame';
 import { action, reasonField, withReason, type Field, type Form } from '../../../shared/forms/form';
 import { ChosenFile } from '../../../shared/inspection/chosen-file';
 import { publicFileName } from '../../../shared/inspection/hidden-names';
+import { entrustingFields, loadEntrustingTerms } from '../../../shared/provision/entrusting-terms';
+import { explained } from '../../../shared/provision/moves';
 import { provisionFields, provisionOperation, termsIn, type ProvisionTerms } from '../../../shared/provision/provision';
+import { sectorOf } from '../../../shared/records/franchises';
 import { contentOperation } from '../../../shared/registration/registration';
 import { isRawPersonal, saltContent, saltText } from '../../../shared/forms/salt';
 
+const changeNote = (entrusts: boolean) =>
+  entrusts
+    ? t(
+        '新条件在再次签署授权后生效，已有产品仍按原条件分成。',
+        'The new terms hold once you sign to entrust it again. Existing products keep the former terms.',
+      )
+    : t(
+        '变更提供方式或新增共享对象，须经主管部门重新批准。',
+        'Another way or a further office needs the authority’s approval again.',
+      );
+
 /** An entry from a catalogue gets its file here. */
-export function provisionForm({ code, asset, dataset: { dataset } }: api.Asset, before?: ProvisionTerms): Form {
+export function provisionForm(
+  { code, asset, dataset: { dataset } }: api.Asset,
+  before?: ProvisionTerms,
+  entrusts = Boolean(before?.entrusting),
+): Form {
+  let entrusting: ProvisionTerms['entrusting'];
   const inspected = new ChosenFile({
     isDeclared: () => asset.source_class === 'PERSONAL_DATA',
     isPersonal: () => asset.source_class === 'PERSONAL_DATA',
@@ -33,24 +52,22 @@ export function provisionForm({ code, asset, dataset: { dataset } }: api.Asset, 
     initial: before?.file ?? dataset.identifier.split('/').pop(),
   };
   return {
-    note:
-      before &&
-      t(
-        '变更提供方式或新增共享对象，须经主管部门重新批准。',
-        'Another way or a further office needs the authority’s approval again.',
-      ),
+    note: before && changeNote(entrusts),
     fields: [
       ...(asset.content ? [] : [inspected.attach(content)]),
-      ...provisionFields(before, dataset.access === 'PUBLIC'),
+      ...(entrusts ? entrustingFields(before?.entrusting) : provisionFields(before, dataset.access === 'PUBLIC')),
       name,
     ],
     signers: () => asset.owners.map(({ organisation }) => organisation),
     async prepare(answers, onProgress) {
+      if (entrusts) entrusting = await loadEntrustingTerms(answers, sectorOf(code));
       await inspected.requireExplained(answers);
       await saltContent(asset, answers, inspected.file, onProgress);
     },
     operations(answers) {
-      const terms = termsIn(answers, answers.file);
+      const terms: ProvisionTerms = entrusting
+        ? { ...before, way: 'entrusted', file: answers.file, entrusting, offices: [] }
+        : termsIn(answers, answers.file);
       if (terms.way === 'shared') terms.offices?.unshift(...(before?.offices ?? []));
       return [
         ...(asset.content
@@ -72,12 +89,6 @@ export const withdrawDataset = (statement: string) =>
       ),
     ),
   );
-
-function explained(operation: wire.Operation, reason: string): wire.Operation {
-  const { end_statement, revoke_right } = operation;
-  if (end_statement) return { end_statement: { ...end_statement, reason } };
-  return revoke_right ? { revoke_right: { ...revoke_right, reason } } : operation;
-}
 
 export const withdrawAccess = ({ withdrawal = [] }: api.DataHolder) =>
   action(t('收回权限', 'Withdraw access'), () => ({

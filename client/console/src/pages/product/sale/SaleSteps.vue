@@ -25,6 +25,7 @@ import OfficerNotice from '../../../shared/assets/OfficerNotice.vue';
 import StopList from '../../../shared/assets/StopList.vue';
 import ActionButtons from '../../../shared/forms/ActionButtons.vue';
 import { action } from '../../../shared/forms/form';
+import { endEntrusting } from '../../../shared/provision/entrusting';
 import ProvisionFacts from '../../../shared/provision/ProvisionFacts.vue';
 import { myId } from '../../../shared/records/records';
 import { editDescription } from '../../../shared/registration/revision';
@@ -40,7 +41,7 @@ import {
 } from '../../../shared/selling/way';
 import { provisionForm, withdrawDataset } from '../provision/actions';
 import { cancellingMoves, listingMoves, urgingMoves } from './moves';
-import { listActions, stepActions, type Progress } from './steps';
+import { listActions, processingMoves, stepActions, type Progress } from './steps';
 
 const STATES = { done: 'done', ready: 'now', waiting: 'later', later: 'later', blocked: 'failed' } as const;
 
@@ -52,14 +53,22 @@ const undeliverable = computed(() => way.value.steps.find((one) => one.step === 
 const provisionMoves = computed(() => {
   const { code, provision, owners, listing } = way.value;
   if (!hasRules6() || !owners.includes(myId())) return [];
-  const open = () => provisionForm(progress.entry, provision);
+  const entrusting = provision?.entrusting && {
+    ...provision.entrusting,
+    platform: provision.entrusting.successor ?? provision.entrusting.platform,
+  };
+  const open = () => provisionForm(progress.entry, provision && { ...provision, entrusting });
   if (provision)
     return [
       action(t('修改条件', 'Change the terms'), open),
       editDescription(code),
-      withdrawDataset(provision.statement),
+      entrusting ? endEntrusting([code]) : withdrawDataset(provision.statement),
     ];
-  return listing || plan.value ? [] : [action(t('开放或共享', 'Provide it without a price'), open)];
+  if (listing || plan.value) return [];
+  return [
+    action(t('开放或共享', 'Provide it without a price'), open),
+    action(t('授权运营', 'Entrust it to a platform'), () => provisionForm(progress.entry, undefined, true)),
+  ];
 });
 const moves = computed(() => [...listingMoves(progress), ...urgingMoves(progress), ...provisionMoves.value]);
 const refusalReason = ({ refusal }: Step) =>
@@ -82,16 +91,22 @@ const shownSteps = computed(() => state.value.steps.filter((step) => !foldedStep
 const folded = computed(() => [
   ...foldedSteps.value.flatMap((step) => stepActions(progress, step)),
   ...(foldsOwnListing.value ? ownListing.value : []),
+  ...processingMoves(progress),
   ...cancellingMoves(progress),
 ]);
 
 function sentenceOf(step: Step): string {
-  if (step.state === 'blocked') return explain(step.refusal?.code ?? '');
+  if (step.state === 'blocked' && step.step !== 'entrust-again') return explain(step.refusal?.code ?? '');
   if (isPartOfListing(way.value, step) && way.value.last_listing) return endedListingText();
   if (isPartOfListing(way.value, step))
     return t(
       '审核已通过。签署后由交易中心核准，即可开始销售。',
       'The review is over. Sign, and the sale begins once the exchange approves.',
+    );
+  if (way.value.provision?.entrusting && isPartOfProvision(way.value, step))
+    return t(
+      '签署后，平台公司即可取得各版原始文件并开发产品。',
+      'Once you sign, the platform can fetch every edition and make products from it.',
     );
   if (isPartOfProvision(way.value, step) && isMyTurn(step))
     return t(
@@ -129,6 +144,13 @@ const beats = computed(() =>
       <a v-if="state.name === 'provided'" :href="link('product', way.code, { tab: 'dataset' })">{{
         t('查看数据页面', 'See the dataset’s page')
       }}</a>
+      <a v-if="state.name === 'entrusted'" :href="link('trace', way.code)">{{
+        t('查看衍生产品与收益', 'See its products and your income')
+      }}</a>
+      <p v-if="way.desensitising?.status === 'refused'">
+        {{ t('脱敏机构已拒绝：', 'The provider has declined: ')
+        }}<q translate="no">{{ visible(way.desensitising.reason ?? '') }}</q>
+      </p>
       <div v-for="(step, index) in shownSteps" :key="index">
         <p>
           {{ sentenceOf(step) }}
@@ -144,6 +166,11 @@ const beats = computed(() =>
           </details>
         </template>
       </div>
+      <p v-if="state.name === 'to-do' && way.provision?.entrusting?.status === 'pending'">
+        <a :href="link('products', 'entrusted')">{{
+          t('有多份数据的，可一次签署', 'Sign for all your datasets at once')
+        }}</a>
+      </p>
       <StopList v-if="state.tone === 'bad'" :stops="progress.entry.stops" />
     </NoticeBar>
     <NoticeBar v-if="undeliverable" kind="warn" :title="t('该文件目前不能交付', 'This file cannot be delivered now')">
@@ -163,6 +190,10 @@ const beats = computed(() =>
         <dd>{{ money(plan.price) }}</dd>
         <dt>{{ t('买方使用期', 'Licence term') }}</dt>
         <dd>{{ duration(plan.termMs) }}</dd>
+        <template v-for="(share, owner) in way.dues" :key="owner">
+          <dt><PartyName :id="String(owner)" /></dt>
+          <dd>{{ t(`分成 ${percent(share)}`, `gets ${percent(share)}`) }}</dd>
+        </template>
         <template v-if="plan.vat">
           <dt>{{ plan.vat.included === false ? t('增值税（另收）', 'VAT, on top') : t('增值税', 'VAT') }}</dt>
           <dd>{{ plan.vat.exempt ? t('免税', 'Exempt') : percent(plan.vat.rate) }}</dd>

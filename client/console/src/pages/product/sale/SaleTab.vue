@@ -12,16 +12,18 @@ import SaleSteps from './SaleSteps.vue';
 import { hasServices } from '../../../shared/selling/delivery';
 import DeliveryCard from './DeliveryCard.vue';
 import { handOver, takeHandover } from '../../../shared/selling/handover';
-import { saleState } from '../../../shared/selling/way';
+import { awaitsDesensitising, saleState } from '../../../shared/selling/way';
 import SampleCard from './SampleCard.vue';
 import { loadProgress } from './steps';
 
 const { code } = defineProps<{ code: string }>();
 const progress = useLoad(() => loadProgress(code), { live: true });
 const way = computed(() => progress.data?.way);
-// Personal data is delivered only as the desensitised file, which has another fingerprint.
+// Personal data is sold only as the desensitised file, which has another fingerprint.
 const content = computed(() => {
   const asset = way.value?.asset;
+  if (way.value?.provision?.entrusting) return asset?.content;
+  if (way.value && awaitsDesensitising(way.value)) return '';
   return !asset || (asset.source_class === 'PERSONAL_DATA' && !asset.desensitised) ? '' : asset.content;
 });
 const isSeller = computed(() => way.value?.seller === myId());
@@ -48,7 +50,7 @@ watch(
         <ProviderDesk
           v-if="way.provision && way.owners.includes(myId())"
           :entry="progress.data.entry"
-          :takes-applications="way.provision.way !== 'open'"
+          :takes-applications="way.provision.way !== 'open' && !way.provision.entrusting"
         />
         <HolderList v-else-if="hasRules6() && way.owners.includes(myId())" :code="code" />
         <AssetInspection

@@ -4,6 +4,7 @@ import {
   grantOperation,
   offerOperation,
   stageOperation,
+  withFee,
   withVat,
   type Operation,
 } from '@sanquan/client';
@@ -27,6 +28,7 @@ import { keepPlan, type Plan } from '../../../shared/selling/plan';
 import { sealedConsent, sealingFields } from '../../../shared/selling/sealing';
 import { planOf, termFields } from '../../../shared/selling/terms';
 import {
+  awaitsDesensitising,
   isMyTurn,
   isPartOfListing,
   isPlain,
@@ -46,9 +48,21 @@ interface Sale {
   hasEditions: boolean;
 }
 
+const plannedBy = (way: Way, name: string) =>
+  way.steps.find(({ step }) => step === name)?.operation as Operation | undefined;
+
 export function ownGrant(way: Way, plan?: Plan): Operation {
   const termMs = plan && !plan.series ? plan.termMs : Math.max(2 * (plan?.termMs ?? 0), SERIES_TERMS_MS);
-  return grantOperation(way, { termMs, seller: myId() });
+  const { grant_right } = grantOperation(way, { termMs, seller: myId() });
+  return { grant_right: { ...grant_right, constraints: plannedBy(way, 'grant')?.grant_right?.constraints } };
+}
+
+/** The node says what a product owes to its sources' owners, and which of their limits it passes on. */
+function withSources(way: Way, listing: Operation, exchange: string): Operation {
+  const { split, constraints } = plannedBy(way, 'offer')?.create_listing ?? {};
+  if (!way.asset.derived || !split) return listing;
+  const fee = { seller: myId(), exchange, fee: way.tariffs?.[exchange]?.files };
+  return { create_listing: { ...listing.create_listing, constraints, split: withFee(split, fee) } };
 }
 
 function preparation(way: Way, plan?: Plan): Operation[] {
@@ -69,7 +83,7 @@ function offer({ way, hasEditions }: Sale, plan: Plan, { exchange = way.exchange
   };
   return [
     ...(series?.first && !hasEditions ? [editionOperation(way.code, series.first)] : []),
-    ...withVat(offerOperation(way, terms), plan.vat),
+    ...withVat(withSources(way, offerOperation(way, terms), exchange), plan.vat),
     ...(sealedOnly ? [sealedConsent(way.code)] : []),
     ...(way.asset.access === 'PUBLIC' && hasPublicListings.value ? [publicListing(way.code, plan.isPublic)] : []),
   ];
@@ -119,6 +133,7 @@ async function termsForm(sale: Sale): Promise<Form> {
     async prepare(answers) {
       const changed = planOf(answers, plan?.series?.first);
       if (!changed) return;
+      changed.desensitising = plan?.desensitising;
       const present = await loadWay(way.code, changed);
       // The company's earlier terms would outweigh those that only this browser has.
       if (!(await keepPlan(way.code, changed)) && plan && !plan.isLocal)
@@ -146,7 +161,7 @@ export function listingMoves(sale: Sale): Action[] {
 /** The rules start a reviewer's deadline only after the stages. A seller whose office stays silent needs to sign them early. */
 export function urgingMoves({ way, plan }: Sale): Action[] {
   const isReady = way.steps.some((step) => isPreparation(step) && isMyTurn(step));
-  if (!isPlain(way) || !isReady || saleState(way).name !== 'review') return [];
+  if (!isPlain(way) || !isReady || awaitsDesensitising(way) || saleState(way).name !== 'review') return [];
   const note = t(
     '通常只需等待。若主管部门迟迟未办，可多签署一次，使其办理期限开始计算（以本网络设有期限为前提）。',
     'Usually you only need to wait. If the office stays silent, one more signature starts any deadline that this network sets for it.',

@@ -31,6 +31,7 @@ import { audienceField, furtherAudienceField } from '../../../shared/selling/aud
 import { loadArrangement } from '../../../shared/selling/delivery';
 import type { Plan } from '../../../shared/selling/plan';
 import { sealedConsent, sealingFields } from '../../../shared/selling/sealing';
+import type { Way } from '../../../shared/selling/way';
 
 /** The order in which the rules want a split. */
 const PARTS = ['TAX', 'EXCHANGE_FEE', 'SERVICE_FEE', 'OPERATOR', 'OWNER'] as const;
@@ -42,12 +43,8 @@ function earlierStages({ code, asset }: Asset, grant: Grant, reason: string): wi
   return asset.stage === 'LICENSED' ? [skip] : [];
 }
 
-export function prepare(asset: Asset, grant: Grant): Action[] {
-  const isPersonal = asset.asset.source_class === 'PERSONAL_DATA';
-  const kinds = isPersonal
-    ? ['DESENSITISING']
-    : ['CLEANING', 'LABELLING', 'TRANSFORMATION', 'ANNOTATION', 'DESENSITISING', 'DECRYPTION'];
-  const asItIs = primary(t('按原样出售', 'Sell it as it is'), () => ({
+export const sellAsItIs = (asset: Asset, grant: Grant) =>
+  primary(t('按原样出售', 'Sell it as it is'), () => ({
     note: t('请说明为何无须合并或处理数据。', 'Say why the data needs neither aggregation nor processing.'),
     fields: [reasonField()],
     operations: ({ reason }) => [
@@ -55,7 +52,13 @@ export function prepare(asset: Asset, grant: Grant): Action[] {
       { declare_stage_not_needed: { asset: asset.code, stage: 'PROCESSED', reason } },
     ],
   }));
-  const process = action(t('记录数据处理', 'Record processing'), async () => ({
+
+export function processInPlace(asset: Asset, grant: Grant): Action {
+  const isPersonal = asset.asset.source_class === 'PERSONAL_DATA';
+  const kinds = isPersonal
+    ? ['DESENSITISING']
+    : ['CLEANING', 'LABELLING', 'TRANSFORMATION', 'ANNOTATION', 'DESENSITISING', 'DECRYPTION'];
+  return action(t('记录数据处理', 'Record processing'), async () => ({
     note: t(
       '脱敏、解密和标注须由具备资质的第三方机构完成。',
       'Desensitising, decryption and annotation need an accredited provider.',
@@ -82,7 +85,6 @@ export function prepare(asset: Asset, grant: Grant): Action[] {
       ];
     },
   }));
-  return isPersonal ? [process] : [asItIs, process];
 }
 
 /** Imported catalogue entries have no fingerprint, and may lack an officer. */
@@ -98,17 +100,15 @@ export const addFile = ({ code, asset }: Asset) =>
     };
   });
 
-/** Each other owner gets what the grant promises, rounded up, and the operator gets the rest. */
-function suggestedSplit({ asset }: Asset, grant: Grant, leastShare: number): Share[] {
+/** Each other owner gets what the grant promises, rounded up, and the operator gets the rest. A product has the node's `dues`. */
+function suggestedSplit({ asset }: Asset, grant: Grant, leastShare: number, dues?: Way['dues']): Share[] {
   const others = asset.owners.filter((owner) => owner.organisation !== myId());
   const owned = others.reduce((sum, owner) => sum + owner.basis_points, 0);
   const pool = Math.max(leastShare, ((grant.owners_basis_points ?? 0) * owned) / 10_000);
-  const shares = others.map(
-    ({ organisation, basis_points }): Share => ({
-      part: 'OWNER',
-      organisation,
-      percent: String(Math.ceil((pool * basis_points) / owned) / 100),
-    }),
+  const owed =
+    dues ?? Object.fromEntries(others.map((one) => [one.organisation, Math.ceil((pool * one.basis_points) / owned)]));
+  const shares = Object.entries(owed).map(
+    ([organisation, points]): Share => ({ part: 'OWNER', organisation, percent: String(points / 100) }),
   );
   const rest = shares.reduce((left, share) => left - basisPoints(share.percent), 10_000);
   return rest > 0 ? [{ part: 'OPERATOR', organisation: myId(), percent: String(rest / 100) }, ...shares] : shares;
@@ -124,7 +124,7 @@ export const list = (
   asset: Asset,
   grant: Grant,
   leastShare: number,
-  { isFurther, isSeries, plan }: { isFurther: boolean; isSeries: boolean; plan?: Plan },
+  { isFurther, isSeries, plan, dues }: { isFurther: boolean; isSeries: boolean; plan?: Plan; dues?: Way['dues'] },
 ) =>
   primary(t('挂牌', 'Create a listing'), async () => {
     const reference = makeReference();
@@ -146,7 +146,7 @@ export const list = (
       shares: {
         label: t('收益分配', 'Who receives the price'),
         initial: sharesWithFee(
-          suggestedSplit(asset, grant, leastShare),
+          suggestedSplit(asset, grant, leastShare, dues),
           usual.initial,
           tariffs[usual.initial ?? '']?.files,
         ),

@@ -1,19 +1,21 @@
 // The steps from a registration to a sale. The node says which they are; this file adds the buttons.
 import type { api } from '@sanquan/client';
-import { get, hasRules4, Problem, t, text } from '../../../frame';
+import { get, go, hasRules4, hasRules6, Problem, t, text } from '../../../frame';
 import { loadParameter } from '../../../frame/parameters';
 import { operationForm } from '../../../shared/assets/grants';
 import { action, just, primary, type Action } from '../../../shared/forms/form';
 import { certify, grade, review } from '../../../shared/governance/decisions';
 import { decideEditionAppeal, reviewEdition } from '../../../shared/governance/editions';
 import { approve } from '../../../shared/listings/actions';
+import { entrustAgain } from '../../../shared/provision/entrusting';
 import { decideProvision, preparationOf } from '../../../shared/provision/moves';
 import { editionsPath } from '../../../shared/records/editions';
 import { loadGrants, myId } from '../../../shared/records/records';
+import { answerDesensitising, askProvider, recordContract } from '../../../shared/selling/desensitising';
 import { dropPlan, loadPlan, type Plan } from '../../../shared/selling/plan';
 import { isMyTurn, isPartOfProvision, isSoleSeller, loadWay, type Step, type Way } from '../../../shared/selling/way';
 import { ownGrant } from './moves';
-import { addFile, list, prepare } from './operating';
+import { addFile, list, processInPlace, sellAsItIs } from './operating';
 
 async function loadPlannedWay(code: string): Promise<{ way: Way; plan?: Plan }> {
   const plan = await loadPlan(code);
@@ -53,6 +55,7 @@ export const listActions = ({ entry, way, grant, leastShare, plan, series }: Pro
           isFurther: Boolean(way.listing || way.last_listing),
           isSeries: Boolean(series?.approved),
           plan,
+          dues: way.asset.derived ? way.dues : undefined,
         }),
       ]
     : [];
@@ -72,17 +75,40 @@ function grantActions({ entry, way, plan }: Progress): Action[] {
   ];
 }
 
+const STAGES = ['license', 'aggregate', 'process', 'desensitise'];
+
+/** A product leaves its source as it is, so processing in place waits behind More options. */
+export const processingMoves = ({ entry, grant, way }: Progress): Action[] =>
+  grant && hasRules6() && way.steps.some((step) => STAGES.includes(step.step) && isMyTurn(step))
+    ? [processInPlace(entry, grant)]
+    : [];
+
+function stageActions({ entry, grant, way, plan }: Progress, { step }: Step): Action[] {
+  if (step === 'desensitise' && way.desensitising?.provider === myId()) return answerDesensitising(way.code);
+  if (step === 'desensitise' && way.asset.derived) return [askProvider(way.code, plan)];
+  if (!grant) return [];
+  const change = hasRules6()
+    ? action(t('开发产品', 'Make a product'), async () => go('products', 'make', { from: way.code }))
+    : processInPlace(entry, grant);
+  return entry.asset.source_class === 'PERSONAL_DATA' ? [change] : [sellAsItIs(entry, grant), change];
+}
+
+function provisionAction(way: Way): Action {
+  const label = way.provision?.entrusting ? t('签署授权', 'Sign to entrust it') : t('签署提供', 'Sign to provide it');
+  return primary(label, () => ({ operations: () => preparationOf(way), signers: () => way.owners }));
+}
+
 /** Empty for a step that only the command line can sign. */
 export function stepActions(progress: Progress, step: Step): Action[] {
-  const { entry, grant } = progress;
+  const { entry } = progress;
   const { record_review: reviewed, change_listing: change, change_edition: edition } = step.operation ?? {};
   // The node assumes a term that a franchise near its end cannot cover, but the owners can grant a shorter one.
   if (step.step === 'grant' && step.state === 'blocked' && step.by.includes(myId()) && progress.way.seller !== myId())
     return grantActions(progress);
   if (!isMyTurn(step) && !lacksOnlyStatements(progress, step)) return [];
   if (reviewed) return [review(entry.code, reviewed.kind, reviewed.sector)];
-  if (isPartOfProvision(progress.way, step))
-    return [primary(t('签署提供', 'Sign to provide it'), () => ({ operations: () => preparationOf(progress.way) }))];
+  if (isPartOfProvision(progress.way, step)) return [provisionAction(progress.way)];
+  if (STAGES.includes(step.step)) return stageActions(progress, step);
   switch (step.step) {
     case 'channel':
       return progress.way.provision ? decideProvision(progress.way) : [];
@@ -98,11 +124,12 @@ export function stepActions(progress: Progress, step: Step): Action[] {
       return [addFile(entry)];
     case 'grant':
       return grantActions(progress);
-    case 'license':
-    case 'aggregate':
-    case 'process':
-    case 'desensitise':
-      return grant ? prepare(entry, grant) : [];
+    case 'entrust-again':
+      return [entrustAgain(({ asset }) => asset === entry.code)];
+    case 'ask-provider':
+      return [askProvider(entry.code, progress.plan)];
+    case 'contract':
+      return step.operation ? [recordContract(step)] : [];
     case 'offer':
       return listActions(progress);
     case 'approve':

@@ -1,16 +1,23 @@
 <!-- The form for one file beside what follows it, or a spreadsheet of many. -->
 <script setup lang="ts">
 import { defineAsyncComponent } from 'vue';
-import { link, LoadState, t, useLoad } from '../../../frame';
+import { hasRules6, link, LoadState, NoticeBar, t, useLoad } from '../../../frame';
+import { loadEntrusted } from '../../../shared/provision/entrusting';
 import { loadRegistrant } from '../../../shared/registration/registration';
 import { canDeliver, hasServices } from '../../../shared/selling/delivery';
 import NodeNotice from '../../../shared/selling/NodeNotice.vue';
+import type { Purpose } from '../purpose';
 import { loadOutlets } from './outlets';
+import ProductForm from './ProductForm.vue';
 import ProvisionForm from './ProvisionForm.vue';
 import SaleForm from './SaleForm.vue';
 
 const SheetImport = defineAsyncComponent(() => import('../sheet/SheetImport.vue'));
-const { provides } = defineProps<{ isSheet: boolean; provides: boolean }>();
+const { purpose } = defineProps<{ isSheet: boolean; purpose: Purpose }>();
+const provides = purpose === 'provide' || purpose === 'entrust';
+const received = useLoad(async () =>
+  hasRules6() && !provides ? (await loadEntrusted('recipient')).filter(({ held }) => held) : [],
+);
 const seller = useLoad(async () => {
   const [registrant, outlets] = await Promise.all([loadRegistrant(), loadOutlets()]);
   return { registrant, outlets };
@@ -21,7 +28,20 @@ const stages = () => [
     t('填表并签署', 'Fill in the form, and sign'),
     t('主管部门随即开始审核，通常需要数日。', 'The offices then review it, which usually takes days.'),
   ],
-  ...(provides ? provisionStages() : saleStages()),
+  ...{ sell: saleStages, make: saleStages, provide: provisionStages, entrust: entrustingStages }[purpose](),
+];
+const entrustingStages = () => [
+  [
+    t('签署授权', 'Sign once more'),
+    t(
+      '确权发证后签署，平台公司即可取得文件。',
+      'After the certificate, you sign, and the platform can fetch the file.',
+    ),
+  ],
+  [
+    t('获得分成', 'You get your share'),
+    t('产品的每笔收入结算时，贵方的分成自动入账。', 'It is paid whenever a sale of a product is settled.'),
+  ],
 ];
 const provisionStages = () => [
   [
@@ -47,11 +67,28 @@ const saleStages = () => [
 
 <template>
   <LoadState :of="seller">
-    <SheetImport v-if="seller.data && isSheet" :registrant="seller.data.registrant" :provides="provides" />
+    <SheetImport
+      v-if="seller.data && isSheet"
+      :registrant="seller.data.registrant"
+      :provides="provides"
+      :entrusts="purpose === 'entrust'"
+    />
     <div v-else-if="seller.data" class="split">
       <div class="stack">
         <NodeNotice v-if="hasServices && !canDeliver" />
-        <ProvisionForm v-if="provides" v-bind="seller.data" />
+        <NoticeBar
+          v-if="purpose === 'sell' && received.data?.length"
+          kind="warn"
+          :title="t('该文件是否由授权运营的数据加工而来？', 'Is the file made from entrusted data?')"
+        >
+          <a :href="link('products', 'make')">{{
+            t('请作为产品出售，提供方才能得到分成', 'Sell it as a product, so that the owners get their share')
+          }}</a>
+        </NoticeBar>
+        <ProvisionForm v-if="provides" v-bind="seller.data" :entrusts="purpose === 'entrust'" />
+        <LoadState v-else-if="purpose === 'make'" :of="received"
+          ><ProductForm v-if="received.data" v-bind="seller.data" :datasets="received.data"
+        /></LoadState>
         <SaleForm v-else v-bind="seller.data" />
       </div>
       <section class="card">
@@ -62,10 +99,18 @@ const saleStages = () => [
             <p class="muted">{{ detail }}</p>
           </li>
         </ol>
-        <a v-if="provides" :href="link('products', 'provide-table')">{{
+        <a v-if="purpose === 'entrust'" :href="link('products', 'entrust-table')">{{
+          t('用表格批量授权', 'Entrust many from a spreadsheet')
+        }}</a>
+        <a v-else-if="provides" :href="link('products', 'provide-table')">{{
           t('用表格批量提供', 'Provide many from a spreadsheet')
         }}</a>
-        <a v-else :href="link('products', 'import')">{{ t('用表格批量登记', 'Register many from a spreadsheet') }}</a>
+        <a v-else-if="purpose === 'sell'" :href="link('products', 'import')">{{
+          t('用表格批量登记', 'Register many from a spreadsheet')
+        }}</a>
+        <p v-if="purpose === 'provide'">
+          <a :href="link('products', 'entrust')">{{ t('改为授权平台公司运营', 'Entrust it to a platform instead') }}</a>
+        </p>
       </section>
     </div>
   </LoadState>

@@ -1,10 +1,15 @@
-<!-- The form that provides a file without a price. One confirmation registers it, states its terms and names its host. -->
+<!-- The form that opens, shares or entrusts a file. One confirmation registers it, states its terms and names its host. -->
 <script setup lang="ts">
 import { shallowRef } from 'vue';
 import { go, t, useLoad } from '../../../frame';
 import ActionForm from '../../../shared/forms/ActionForm.vue';
 import type { Answers, Field, Form } from '../../../shared/forms/form';
 import { publicFileName } from '../../../shared/inspection/hidden-names';
+import {
+  entrustingFields,
+  loadEntrustingTerms,
+  type EntrustingTerms,
+} from '../../../shared/provision/entrusting-terms';
 import { provisionFields, provisionOperation, termsIn } from '../../../shared/provision/provision';
 import { makeSuggester } from '../../../shared/registration/description';
 import {
@@ -21,13 +26,18 @@ import { loadChosenShelf, loadDeliveryOperations, outletFields, type Outlets } f
 import RegisteredNotice from './RegisteredNotice.vue';
 import { fileHint, withFolding } from './sale-fields';
 
-const { registrant, outlets } = defineProps<{ registrant: Registrant; outlets: Outlets }>();
+const { registrant, outlets, entrusts } = defineProps<{
+  registrant: Registrant;
+  outlets: Outlets;
+  entrusts: boolean;
+}>();
 const inspected = makeChosenFile();
 const suggest = makeSuggester(inspected);
 const file = shallowRef<File>();
 const live = shallowRef<Answers>();
 const registered = shallowRef<string>();
 const shelf = useLoad(() => loadChosenShelf(live.value));
+let entrusting: EntrustingTerms | undefined;
 let delivery: Awaited<ReturnType<typeof loadDeliveryOperations>>;
 
 const register = (answers: Answers) =>
@@ -38,28 +48,37 @@ function fields(): Field[] {
     content: { hint: fileHint(outlets) },
     source_class: {
       initial: registrant.kind === 'GOVERNMENT_BODY' ? 'PUBLIC_DATA' : undefined,
-      hint: t('个人数据须脱敏后才能提供。', 'Personal data must be desensitised before it is provided.'),
+      hint: entrusts
+        ? t('用个人数据开发的产品须经脱敏。', 'A product of personal data must be desensitised.')
+        : t('个人数据须脱敏后才能提供。', 'Personal data must be desensitised before it is provided.'),
     },
+    share: { heading: t('授权条件', 'The terms') },
     way: { heading: t('开放与共享', 'Who gets it') },
   };
   const all = [
     ...registrationFields(registrant, inspected).filter(({ name }) => name !== 'openness'),
-    ...provisionFields(),
+    ...(entrusts ? entrustingFields() : provisionFields()),
     ...outletFields(outlets, (_, answers = {}) => checkRoom(shelf.data, answers.content, file.value?.size)),
   ];
   return withFolding(all.map((field) => ({ ...field, ...changes[field.name] })));
 }
 
+function termsOf(answers: Answers) {
+  const name = publicFileName(file.value?.name ?? '', answers.source_class);
+  return entrusting ? { way: 'entrusted', file: name, entrusting } : termsIn(answers, name);
+}
+
 const form = (): Form => ({
   fields: fields(),
   async prepare(answers, onProgress) {
+    if (entrusts) entrusting = await loadEntrustingTerms(answers, answers.sector);
     await prepareRegistration(inspected, answers, onProgress);
     await requireNewIdentifier(register(answers), registered);
     delivery = await loadDeliveryOperations(outlets, answers);
   },
   operations: (answers) => [register(answers)],
   sequel: (code, answers) => [
-    provisionOperation(code, termsIn(answers, publicFileName(file.value?.name ?? '', answers.source_class))),
+    provisionOperation(code, termsOf(answers)),
     ...(delivery?.(code) ?? []),
     ...inspected.operations(code, answers),
   ],

@@ -26,8 +26,9 @@ export async function loadOutlets(): Promise<Outlets> {
   return { hasService, isLocal: isOwnConsole.value && !arrangement.host, hosts };
 }
 
-/** Only the form for data without a price asks for a way. */
-const isProvided = (answers: Answers) => 'way' in answers;
+/** Each form is known by a question that only it asks. */
+const isEntrusted = (answers: Answers) => 'share' in answers;
+const isProvided = (answers: Answers) => 'way' in answers || isEntrusted(answers);
 /** Personal data is processed first, and so is public data that is sold, so another file is delivered. */
 const mayBeHosted = (answers: Answers) =>
   answers.source_class !== 'PERSONAL_DATA' && (answers.source_class !== 'PUBLIC_DATA' || isProvided(answers));
@@ -47,7 +48,7 @@ export async function loadDeliveryOperations(
 ): Promise<((asset: string) => wire.Operation[]) | undefined> {
   const host = hostIn(answers);
   if (host) return (asset) => hostOperations(asset, host, { consents: isProvided(answers) });
-  if (!isLocal || answers.source_class === 'PERSONAL_DATA') return undefined;
+  if (!isLocal || (answers.source_class === 'PERSONAL_DATA' && !isEntrusted(answers))) return undefined;
   if (hasService) return (await startService().catch(() => false)) ? () => [] : undefined;
   // The product's page offers this again, and explains a failure.
   const publication = await loadPublication().catch(() => undefined);

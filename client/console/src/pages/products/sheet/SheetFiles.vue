@@ -2,9 +2,9 @@
 <script setup lang="ts">
 import { count, FileDrop, t } from '../../../frame';
 import type { Table } from '../../../shared/sheets/columns';
-import { PROVISION_HEADINGS, type Supplies } from './provided-rows';
+import { columnsFor, PROVISION_HEADINGS, type Supplies } from './provided-rows';
 
-defineProps<{ table: Table }>();
+defineProps<{ table: Table; entrusts: boolean }>();
 const columns = defineModel<Supplies['columns']>('columns', { required: true });
 const files = defineModel<File[]>('files', { required: true });
 const add = (chosen: File[]) =>
@@ -14,8 +14,8 @@ const add = (chosen: File[]) =>
 <template>
   <h3>{{ t('数据文件', 'The files') }}</h3>
   <div class="desk-form">
-    <label v-for="([zh, en], column) in PROVISION_HEADINGS" :key="column"
-      >{{ t(zh, en) }}
+    <label v-for="column in columnsFor(entrusts)" :key="column"
+      >{{ t(PROVISION_HEADINGS[column][0], PROVISION_HEADINGS[column][1]) }}
       <select v-model="columns[column]" class="input">
         <option :value="-1">–</option>
         <option v-for="(heading, index) in table.headings" :key="index" :value="index" translate="no">

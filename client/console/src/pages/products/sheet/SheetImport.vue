@@ -7,10 +7,10 @@ import { credentials } from '../../../frame/session';
 import type { Registrant } from '../../../shared/registration/registration';
 import { fieldLabel, FIELDS, tableOf } from '../../../shared/sheets/columns';
 import { ENCODINGS, readSheets, type Sheet } from '../../../shared/sheets/file';
-import { PROVISION_HEADINGS } from './provided-rows';
+import { columnsFor, PROVISION_HEADINGS } from './provided-rows';
 import SheetPlan from './SheetPlan.vue';
 
-const { provides } = defineProps<{ registrant: Registrant; provides: boolean }>();
+const { provides, entrusts } = defineProps<{ registrant: Registrant; provides: boolean; entrusts: boolean }>();
 const organisations = useLoad(() => getAll('/v1/organisations', (page: api.OrganisationPage) => page.organisations));
 const opened = shallowRef<{ file: File; sheets: Sheet[]; encoding?: string }>();
 const chosen = ref(0);
@@ -25,7 +25,11 @@ const open = (file: File, encoding?: string) =>
   });
 const headings = () => [
   ...FIELDS.map(fieldLabel),
-  ...(provides ? Object.values(PROVISION_HEADINGS).map(([zh, en]) => t(zh, en)) : []),
+  ...(provides
+    ? columnsFor(entrusts)
+        .map((column) => PROVISION_HEADINGS[column])
+        .map(([zh, en]) => t(zh, en))
+    : []),
 ];
 const saveTemplate = () => download('datasets.csv', `\ufeff${headings().join(',')}\r\n`, 'text/csv');
 </script>
@@ -79,6 +83,7 @@ const saveTemplate = () => download('datasets.csv', `\ufeff${headings().join(','
         :key="table.headings.join()"
         :table="table"
         :provides="provides"
+        :entrusts="entrusts"
         :registrant="registrant"
         :organisations="organisations.data ?? []"
       />

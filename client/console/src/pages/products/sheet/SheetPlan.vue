@@ -10,12 +10,13 @@ import type { Registrant } from '../../../shared/registration/registration';
 import { fieldLabel, FIELDS, folded, guessColumns, type Table } from '../../../shared/sheets/columns';
 import { oneOf } from '../../../shared/sheets/values';
 import { publisherOf, type Entry, type Plan } from './entries';
-import { attachFile, provisionColumns, readWay, wayColumn } from './provided-rows';
+import { attachFile, columnsFor, provisionColumns, readEntrustedWay, readWay, wayColumn } from './provided-rows';
 import SheetFiles from './SheetFiles.vue';
 import SheetProvision from './SheetProvision.vue';
 import SheetResults from './SheetResults.vue';
 
-const { table, registrant, organisations, provides } = defineProps<{
+const { table, registrant, organisations, provides, entrusts } = defineProps<{
+  entrusts: boolean;
   provides: boolean;
   table: Table;
   registrant: Registrant;
@@ -28,7 +29,7 @@ const plan = reactive<Plan>({
   defaults: {
     publisher: ownName,
     sector: '',
-    access: '',
+    access: entrusts ? 'RESTRICTED_PUBLIC' : '',
     level: 'GENERAL',
     source_class: provides && registrant.kind === 'GOVERNMENT_BODY' ? 'PUBLIC_DATA' : '',
   },
@@ -38,11 +39,11 @@ const plan = reactive<Plan>({
   hash: contentHash(status.value),
   hasDetails: (status.value?.rules ?? 1) > 1,
   readSector: oneOf(sectors.map(({ code, zh, en }) => [code, [zh, en]])),
-  readWay: provides ? readWay : undefined,
+  readWay: provides ? (cell) => (entrusts && readEntrustedWay(cell)) || readWay(cell) : undefined,
 });
 if (provides && wayColumn(table) >= 0) plan.columns.access = wayColumn(table);
 keepTyped(
-  `sheet.${table.headings}`,
+  `${entrusts ? 'entrust' : 'sheet'}.${table.headings}`,
   reactive({ columns: toRef(plan, 'columns'), defaults: toRef(plan, 'defaults'), catalogue: toRef(plan, 'catalogue') }),
 );
 const busy = ref(false);
@@ -57,7 +58,7 @@ const unused = computed(() =>
   table.headings.filter(
     (heading, index) =>
       heading &&
-      !(provides && Object.values(columns.value).includes(index)) &&
+      !(provides && columnsFor(entrusts).some((column) => columns.value[column] === index)) &&
       !fields.some((field) => plan.columns[field] === index),
   ),
 );
@@ -126,7 +127,7 @@ watchEffect(() =>
           )
         }}
       </p>
-      <SheetFiles v-if="provides" v-model:columns="columns" v-model:files="files" :table="table" />
+      <SheetFiles v-if="provides" v-model:columns="columns" v-model:files="files" :entrusts="entrusts" :table="table" />
     </fieldset>
     <fieldset class="card" :disabled="busy">
       <h2>{{ t('2. 确认所有权人', '2. Confirm the owners') }}</h2>
@@ -171,6 +172,7 @@ watchEffect(() =>
         v-if="provides && registered.length && !busy"
         :table="table"
         :entries="registered"
+        :entrusts="entrusts"
         :columns="columns"
         :files="files"
         :find-office="findOffice"

@@ -13,7 +13,11 @@ import {
   useLoad,
   visible,
 } from '../../../frame';
+import ActionForm from '../../../shared/forms/ActionForm.vue';
+import type { Answers, Form } from '../../../shared/forms/form';
 import SomeOf from '../../../shared/lists/SomeOf.vue';
+import { entrustingFields } from '../../../shared/provision/entrusting-terms';
+import { ROUND_DATASETS } from '../../../shared/provision/moves';
 import { wayName } from '../../../shared/provision/provision';
 import { findKeeper, loadArrangement } from '../../../shared/selling/delivery';
 import { hostReadsText } from '../../../shared/selling/hosting';
@@ -23,8 +27,8 @@ import { loadOutlets } from '../new/outlets';
 import type { Entry } from './entries';
 import { planRow, type ProvidedRow, type Supplies } from './provided-rows';
 
-const ROUND_DATASETS = 50;
-const { table, entries, findOffice, columns, files } = defineProps<{
+const { table, entries, findOffice, columns, files, entrusts } = defineProps<{
+  entrusts: boolean;
   columns: Supplies['columns'];
   files: File[];
   table: Table;
@@ -44,12 +48,13 @@ const ready = computed(() => rows.value.filter(({ mistake, isStored }) => !mista
 const stored = computed(() => rows.value.filter(({ isStored }) => isStored).length);
 const mistakesFirst = computed(() => [...rows.value].sort((a, b) => Number(!a.mistake) - Number(!b.mistake)));
 
-async function check() {
+async function check(usualTerms?: Answers) {
   rows.value = [];
   const supplies = {
     table,
     columns,
     findOffice,
+    usualTerms,
     files,
     host: host.value,
     hosted: (await loadArrangement()).hosted,
@@ -59,7 +64,7 @@ async function check() {
     progress.value = planned.push(shallowReactive(await planRow(entry, supplies))) / entries.length;
   rows.value = planned;
 }
-watch([() => Boolean(outlets.data), host], () => attempt(check));
+watch([() => Boolean(outlets.data), host], () => entrusts || attempt(() => check()));
 
 async function upload(round: ProvidedRow[]) {
   const arrangement = await loadArrangement();
@@ -86,11 +91,21 @@ async function provide() {
     await upload(round);
   }
 }
+
+const termsForm = (): Form => ({
+  note: t('表中未另行填写的，按下列条件授权。', 'These terms hold wherever a row does not state its own.'),
+  fields: entrustingFields().map((field) =>
+    field.name === 'share' ? { ...field, optional: columns.share >= 0 } : field,
+  ),
+  submit: t('签署并上传', 'Sign and upload'),
+  prepare: async (answers) => void attempt(() => check(answers).then(provide)),
+  operations: () => [],
+});
 </script>
 
 <template>
   <fieldset class="card stack" :disabled="busy" data-test="provision">
-    <h2>{{ t('4. 提供文件', '4. Provide the files') }}</h2>
+    <h2>{{ entrusts ? t('4. 授权条件', '4. State your terms') : t('4. 提供文件', '4. Provide the files') }}</h2>
     <div class="desk-form">
       <label v-if="outlets.data?.hosts.length" class="wide"
         >{{ t('代存方', 'Host') }}
@@ -103,8 +118,9 @@ async function provide() {
         <small v-if="host" class="muted">{{ hostReadsText() }}</small>
       </label>
     </div>
+    <ActionForm v-if="entrusts && outlets.data" :form="termsForm()" />
     <progress v-if="busy" :value="progress" :aria-label="t('进度', 'Progress')" />
-    <button v-else-if="ready.length" class="button primary" @click="attempt(provide)">
+    <button v-else-if="ready.length && !entrusts" class="button primary" @click="attempt(provide)">
       {{ t(`签署并上传 ${count(ready.length)} 项`, `Sign and upload ${count(ready.length)}`) }}
     </button>
     <NoticeBar v-if="failure || outlets.error" kind="bad" :title="failure || errorText(outlets.error)" />
@@ -113,7 +129,10 @@ async function provide() {
       kind="good"
       :title="t(`已上传 ${count(stored)} 个文件`, `Files uploaded: ${count(stored)}`)"
     >
-      <a :href="link('products', 'provided')">{{
+      <a v-if="entrusts" :href="link('products', 'entrusted')">{{
+        t('确权发证后，在“授权运营”中批量签署', 'After the certificates, sign for all of them under Entrusted data')
+      }}</a>
+      <a v-else :href="link('products', 'provided')">{{
         t('审核通过后，在“开放与共享”中批量签署', 'After the review, sign for all of them under Provided data')
       }}</a>
     </NoticeBar>

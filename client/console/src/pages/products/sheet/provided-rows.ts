@@ -2,9 +2,12 @@
 import type { api, wire } from '@sanquan/client';
 import { errorText, get, t } from '../../../frame';
 import { fileFingerprint } from '../../../frame/fingerprint';
+import type { Answers } from '../../../shared/forms/form';
 import { findingsOf, findingText, inspect, type Inspection } from '../../../shared/inspection/result';
 import { inspectionOperation } from '../../../shared/inspection/signed';
+import { entrustingValues, loadEntrustingTerms } from '../../../shared/provision/entrusting-terms';
 import { checkLength, linesOf, provisionOperation, type ProvisionTerms } from '../../../shared/provision/provision';
+import { sectorOf } from '../../../shared/records/franchises';
 import { myId } from '../../../shared/records/records';
 import { contentOperation } from '../../../shared/registration/registration';
 import { hostOperations } from '../../../shared/selling/hosting';
@@ -21,14 +24,23 @@ export const PROVISION_HEADINGS = {
   conditions: ['开放条件', 'Conditions', '申请条件'],
   offices: ['共享对象', 'Share with', 'shared with', '共享部门'],
   terms: ['使用条款', 'Terms of use', '许可协议', 'licence', 'license'],
+  share: ['分成比例', 'Share', '分成'],
+  minimum: ['最低价格', 'Minimum price', '最低售价'],
+  term: ['授权期限', 'Term'],
 };
 type Column = keyof typeof PROVISION_HEADINGS;
+const ENTRUSTING_COLUMNS = ['share', 'minimum', 'term'] as const;
+
+export const columnsFor = (entrusts: boolean): Column[] =>
+  entrusts ? ['file', ...ENTRUSTING_COLUMNS, 'terms'] : ['file', 'conditions', 'offices', 'terms'];
 
 /** 共享 is sharing within government, so such a row must not reach the shop. */
 export const readWay = oneOf([
   ['NON_PUBLIC', ['shared', 'share', '共享', '无条件共享', '有条件共享']],
   ['RESTRICTED_PUBLIC', ['application', 'on application', 'on-application', 'conditional']],
 ]);
+/** Only the form that entrusts reads these words, because any other would offer such a row on application. */
+export const readEntrustedWay = oneOf([['RESTRICTED_PUBLIC', ['entrusted', 'entrust', '授权运营']]]);
 export const wayColumn = ({ headings }: Table) =>
   headings.findIndex((heading) => ['opening', 'way', '提供方式'].includes(folded(heading)));
 
@@ -42,6 +54,8 @@ export interface Supplies extends NamedFiles {
   findOffice(name: string): string | undefined;
   host?: string;
   hosted: string[];
+  /** If the rows are entrusted: the terms for what they do not say. */
+  usualTerms?: Answers;
 }
 
 export interface ProvidedRow {
@@ -82,12 +96,23 @@ function findFile(name: string, { table, columns, files }: NamedFiles): File {
   return file.size ? file : refuse('文件为空。', 'This file is empty.');
 }
 
-function termsOf({ number, operation }: Entry, { table, columns, findOffice }: Supplies): ProvisionTerms {
+async function loadTerms(
+  { number, operation, asset = '' }: Entry,
+  { table, columns, findOffice, usualTerms }: Supplies,
+): Promise<ProvisionTerms> {
   const cells = table.rows.find((row) => row.number === number)?.cells ?? [];
   const cell = (column: Column) => (isPlaceholder(cells[columns[column]]) ? '' : (cells[columns[column]] ?? ''));
   const [stated, conditions] = [{ file: baseName(cell('file')), terms: cell('terms') }, linesOf(cell('conditions'))];
   const tooLong = [stated.terms, ...conditions].map(checkLength).find(Boolean);
   if (tooLong) throw new Error(tooLong);
+  if (usualTerms) {
+    const own = Object.fromEntries(ENTRUSTING_COLUMNS.filter(cell).map((column) => [column, cell(column)]));
+    return {
+      ...stated,
+      way: 'entrusted',
+      entrusting: await loadEntrustingTerms({ ...usualTerms, ...own }, sectorOf(asset)),
+    };
+  }
   const access = operation.register_asset?.dataset?.access;
   if (access === 'PUBLIC') return { ...stated, way: 'open' };
   if (access === 'RESTRICTED_PUBLIC') return { ...stated, way: 'application', conditions };
@@ -142,7 +167,7 @@ async function planOrRefuse(entry: Entry, supplies: Supplies): Promise<ProvidedR
       '个人数据和有其他所有权人的数据，须在其页面单独提供。',
       'Personal data, and data with other owners, is provided on its own page.',
     );
-  const terms = termsOf(entry, supplies);
+  const terms = await loadTerms(entry, supplies);
   const file = findFile(terms.file, supplies);
   const { content, result } = await examine(file);
   const parcel = { asset: code, content, file };
@@ -160,10 +185,14 @@ async function planOrRefuse(entry: Entry, supplies: Supplies): Promise<ProvidedR
       '该数据已按其他方式提供，请在其页面变更。',
       'It is already provided in another way. Change that on its own page.',
     );
+  const [before, now] = [provision, terms].map(
+    (one) => one?.entrusting && JSON.stringify(entrustingValues(one.entrusting)),
+  );
   const { host, hosted } = supplies;
   const operations = [
     ...(asset.content ? [] : [contentOperation(code, asset, parcel.content)]),
-    ...(provision ? [] : [provisionOperation(code, terms), ...inspection]),
+    ...(provision && before === now ? [] : [provisionOperation(code, terms)]),
+    ...(provision ? [] : inspection),
     ...(host && !hosted.includes(code) ? hostOperations(code, host, { consents: true }) : []),
   ];
   return { entry, way: terms.way, parcel, operations };
