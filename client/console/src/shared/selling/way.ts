@@ -105,6 +105,9 @@ export function saleState(way: Way): SaleState {
   if (way.on_sale) return { name: 'on-sale', title: t('在售', 'On sale'), tone: 'good', steps: [] };
   const steps = earlier.length ? earlier : due.slice(0, 1);
   const mine = steps.filter(isMyTurn);
+  // The node names no signer for a paper, and a platform must not wait for an office while its own is missing.
+  if (!mine.length && way.asset.derived && steps.some(({ step }) => step === 'statement'))
+    return { name: 'to-do', title: t('待办：补齐材料', 'To do: get the missing papers'), tone: 'warn', steps };
   if (!mine.length) return { name: 'review', title: t('审核中', 'In review'), tone: 'info', steps };
   const title = earlier.length
     ? t(`待办：${stepTitle(mine[0])}`, `To do: ${stepTitle(mine[0])}`)

@@ -94,7 +94,7 @@ function fields(): Field[] {
     { ...file, label: t('产品文件', 'The product’s file'), hint: fileHint(outlets) },
     ...described,
     ...desensitisingFields(),
-    { ...price, heading: t('出售条件', 'The offer') },
+    { ...price, wide: true, heading: t('出售条件', 'The offer') },
     ...terms,
     { ...historyField(), asked: ({ updates }) => isSeries(updates) },
     { ...audienceField(), asked: () => preview.data?.access === 'PUBLIC' },

@@ -52,7 +52,7 @@ function fields(): Field[] {
         ? t('用个人数据开发的产品须经脱敏。', 'A product of personal data must be desensitised.')
         : t('个人数据须脱敏后才能提供。', 'Personal data must be desensitised before it is provided.'),
     },
-    share: { heading: t('授权条件', 'The terms') },
+    share: { wide: true, heading: t('授权条件', 'The terms') },
     way: { heading: t('开放与共享', 'Who gets it') },
   };
   const all = [
