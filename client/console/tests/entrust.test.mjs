@@ -143,6 +143,7 @@ test('a provider confirms a desensitised product of one source in its inbox', as
   await platform.sees('销售状态');
   const code = shownCode(platform);
   await approve('sector-authority', code);
+  await platform.act('开始经营该产品');
   const masker = await desk(MASKER, '#/inbox');
   await masker.click('确认脱敏');
   await masker.fill({ 贵方交付的文件: GUESTS });

@@ -13,7 +13,7 @@ import { editionsPath } from '../../../shared/records/editions';
 import { loadGrants, myId } from '../../../shared/records/records';
 import { answerDesensitising, askProvider, recordContract } from '../../../shared/selling/desensitising';
 import { dropPlan, loadPlan, type Plan } from '../../../shared/selling/plan';
-import { isMyTurn, isPartOfProvision, isSoleSeller, loadWay, type Step, type Way } from '../../../shared/selling/way';
+import { awaitsDesensitising, isMyTurn, isPartOfProvision, isPlain, isSoleSeller, loadWay, type Step, type Way } from '../../../shared/selling/way';
 import { ownGrant } from './moves';
 import { addFile, list, processInPlace, sellAsItIs } from './operating';
 
@@ -67,6 +67,9 @@ function lacksOnlyStatements({ way }: Progress, step: Step) {
 }
 
 function grantActions({ entry, way, plan }: Progress): Action[] {
+  // Under a franchise, a provider can sign only once the platform has its own grant on the product.
+  if (isPlain(way) && awaitsDesensitising(way))
+    return [primary(t('开始经营该产品', 'Begin to operate it'), () => just(ownGrant(way, plan)))];
   const choose = primary(t('指定销售方', 'Choose who sells'), () => operationForm(entry));
   if (!isSoleSeller(way)) return [choose];
   return [
