@@ -28,7 +28,8 @@ export const isPlain = (way: Way) =>
   (way.asset.derived || way.asset.source_class === 'ENTERPRISE_DATA');
 export const isPreparation = ({ step }: Step) => ['grant', 'license', 'aggregate', 'process'].includes(step);
 /** One signature takes all these steps. */
-export const isPartOfListing = (way: Way, step: Step) => isPlain(way) && !awaitsDesensitising(way) && (isPreparation(step) || step.step === 'offer');
+export const isPartOfListing = (way: Way, step: Step) =>
+  isPlain(way) && !awaitsDesensitising(way) && (isPreparation(step) || step.step === 'offer');
 /** The same for data without a price. Personal data must really be processed. */
 export const isPartOfProvision = (way: Way, step: Step) =>
   Boolean(way.provision) &&

@@ -104,7 +104,10 @@ function sentenceOf(step: Step): string {
       'The review is over. Sign, and the sale begins once the exchange approves.',
     );
   if (step.step === 'grant' && isPlain(way.value))
-    return t('请签署由贵方经营该产品，以便脱敏机构确认。', 'Sign that you operate this product, so that the provider can confirm it.');
+    return t(
+      '请签署由贵方经营该产品，以便脱敏机构确认。',
+      'Sign that you operate this product, so that the provider can confirm it.',
+    );
   if (way.value.provision?.entrusting && isPartOfProvision(way.value, step))
     return t(
       '签署后，平台公司即可取得各版原始文件并开发产品。',

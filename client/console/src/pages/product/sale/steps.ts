@@ -13,7 +13,16 @@ import { editionsPath } from '../../../shared/records/editions';
 import { loadGrants, myId } from '../../../shared/records/records';
 import { answerDesensitising, askProvider, recordContract } from '../../../shared/selling/desensitising';
 import { dropPlan, loadPlan, type Plan } from '../../../shared/selling/plan';
-import { awaitsDesensitising, isMyTurn, isPartOfProvision, isPlain, isSoleSeller, loadWay, type Step, type Way } from '../../../shared/selling/way';
+import {
+  awaitsDesensitising,
+  isMyTurn,
+  isPartOfProvision,
+  isPlain,
+  isSoleSeller,
+  loadWay,
+  type Step,
+  type Way,
+} from '../../../shared/selling/way';
 import { ownGrant } from './moves';
 import { addFile, list, processInPlace, sellAsItIs } from './operating';
 

@@ -42,24 +42,26 @@ const actions = computed(() => {
       t('用表格批量授权', 'Entrust many from a spreadsheet')
     }}</a>
   </ActionButtons>
-  <ItemList
-    v-slot="{ item }"
-    :items="datasets"
-    :loaded="datasets.length"
-    :empty="
-      t(
-        '目前没有授权运营的数据。授权后，平台公司用数据开发产品，提供方从每笔收入中分成。',
-        'No data is entrusted now. A platform company makes products from such data, and its owner gets a share of each sale.',
-      )
-    "
-  >
-    <ProductRow :key="item.asset" :code="item.asset" :title="text(item.title)">
-      <TermsLine v-if="item.entrusting" :party="item.entrusting.platform" :terms="item.entrusting" />
-    </ProductRow>
-    <div class="row">
-      <strong v-if="parts.data" class="desk-price">{{ incomeText(parts.data, [item.asset], 'received') }}</strong>
-      <a :href="link('trace', item.asset)">{{ t('产品与收益明细', 'Products and income') }}</a>
-    </div>
-  </ItemList>
+  <div>
+    <ItemList
+      v-slot="{ item }"
+      :items="datasets"
+      :loaded="datasets.length"
+      :empty="
+        t(
+          '目前没有授权运营的数据。授权后，平台公司用数据开发产品，提供方从每笔收入中分成。',
+          'No data is entrusted now. A platform company makes products from such data, and its owner gets a share of each sale.',
+        )
+      "
+    >
+      <ProductRow :key="item.asset" :code="item.asset" :title="text(item.title)">
+        <TermsLine v-if="item.entrusting" :party="item.entrusting.platform" :terms="item.entrusting" />
+      </ProductRow>
+      <div class="row">
+        <strong v-if="parts.data" class="desk-price">{{ incomeText(parts.data, [item.asset], 'received') }}</strong>
+        <a :href="link('trace', item.asset)">{{ t('产品与收益明细', 'Products and income') }}</a>
+      </div>
+    </ItemList>
+  </div>
   <ActionButtons v-if="may('sell') && datasets.length" :actions="[endEntrusting(codes)]" />
 </template>
