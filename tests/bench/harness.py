@@ -1,4 +1,4 @@
-"""What release_bench.py and scale_bench.py share: new demo networks on a disk, `sanquan bench` with progress, and tables."""
+"""What the benchmarks share: new demo networks on a disk, `sanquan bench` with progress, and tables."""
 
 import concurrent.futures
 import contextlib

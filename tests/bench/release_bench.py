@@ -22,7 +22,8 @@ EXECUTOR = "market_executor_us"
 # The ratios that a build should reach against a release. Where none is named, it should be no slower.
 GOALS = {"dc14a9b": {MARKET: 2, LICENCES: 2, BOTH_SIGNED: 2, UNBUNDLED: 1.5, BATCHES: 1.5},
          "0985a185": {MARKET: 1.3, UNBUNDLED: 1.25, BATCHES: 1.3, EXECUTOR: 0.5},
-         "83ee3b56": {MARKET: 0.95}}
+         "83ee3b56": {MARKET: 0.95},
+         "a6ea7f9c": {MARKET: 0.9}}
 CHARTED = {MARKET: "a trade in the market", UNBUNDLED: "a single sale", BATCHES: "a sale in a batch"}
 # For each network: its options, and the options of each benchmark on it.
 NETWORKS = (
@@ -30,6 +31,7 @@ NETWORKS = (
     (ALL_RULES, ("--phases both-signed --parties 2048 --assets 2048 --batches 1",)),
     (STRICT, ("--phases market,licences --transactions 6000 --parties 2000 --assets 2000 --seconds {seconds}",)),
 )
+MARKET_ALONE = ((STRICT, ("--phases market --parties 2000 --assets 2000 --seconds {seconds}",)),)
 BRIEF = ((ALL_RULES, (("--phases latency,batches,licences --light 40 --light-rate 60 --batches 100 --assets 1200 "
                        "--transactions 1600 --connections 64"),)),)
 # OpenSSL then ignores bit 29 of CPUID leaf 7, which announces the SHA instructions of x86.
@@ -74,7 +76,7 @@ def figures_of(pairs, release):
 def measure(label, programs, options):
     note(label)
     found = {}
-    for flags, workloads in BRIEF if options.brief else NETWORKS:
+    for flags, workloads in BRIEF if options.brief else MARKET_ALONE if options.market else NETWORKS:
         with running(programs, flags=flags) as network:
             for workload in workloads:
                 words = workload.format(seconds=options.seconds).split()
@@ -107,6 +109,7 @@ def main():
     parser.add_argument("--without-sha", action="store_true", help="hash as an x86 processor without SHA instructions does")
     extent = parser.add_mutually_exclusive_group()
     extent.add_argument("--brief", action="store_true", help="run short loads, whose clock does not wait for the journal")
+    extent.add_argument("--market", action="store_true", help="run only the market")
     extent.add_argument("--chart", type=pathlib.Path, metavar="FILE", help="also draw this build's threads into this SVG file")
     parser.add_argument("--trial", action="store_true", help="use tiny sizes, to try the script; the figures mean nothing")
     add_release_options(parser)

@@ -20,7 +20,8 @@ SMALL, RARE_WORD = "X-SMALL", "zircon"
 LOT_DEALS = 100
 LOT_SOURCES = 8  # The first is a series. A lot also has a product, and an asset that is sold outright.
 ROUND_LOTS = 100  # These take each step together.
-BASKET = 20  # orders that a buyer places at once
+# Opening a key costs as much as several deals, so only some of the parties take part in each round.
+SELLER_LOTS, BASKET = 5, 80  # what one seller offers at once, and what one buyer orders
 BATCH = 90  # The heaviest operation weighs 32, and a transaction may weigh 3,000.
 NOTICE_SECONDS = 2
 SUBJECTS = ("rainfall", "traffic", "tea prices", "hotel stays", "freight", "power load", "air quality")
@@ -71,6 +72,8 @@ class KeptNetwork(Network):
                      "--base-port", str(ports[0]), profile=False)
         [folder] = (self.root / "nodes").iterdir()
         before = Node(self.bin_dir / "sanquan-node", folder)
+        if "scrub" not in before.config:
+            before.append("[scrub]\nmegabytes_per_second = 0\n")  # Its work would count towards every question.
         for file in (before.config_file, self.root / "client.toml"):
             text = file.read_text()
             for table, port in zip(("peer", "client"), ports, strict=True):
@@ -195,7 +198,8 @@ class LargeMarket:
         buyers = [party(number) for number in range(2 * fifth, self.parties)]
 
         def dataset(lot: int, number: int) -> Dataset:
-            return Dataset(f"{chance.choice(SUBJECTS)} {lot}-{number}", party(fifth + lot % fifth), party(lot % fifth),
+            seller = lot // SELLER_LOTS % fifth
+            return Dataset(f"{chance.choice(SUBJECTS)} {lot}-{number}", party(fifth + seller), party(seller),
                            sector=f"S0{1 + lot % 8}", fen=chance.randrange(5_000, 50_000, 100), is_series=number == 0)
         sources = [dataset(lot, number) for lot in lots for number in range(LOT_SOURCES)]
         sold = [dataset(lot, LOT_SOURCES) for lot in lots]
@@ -204,8 +208,9 @@ class LargeMarket:
         products = [self._product_of(*sources[at + 1:at + 3]) for at in range(0, len(sources), LOT_SOURCES)]
         self._register(products)
         self._offer(products)
+        buyer = chance.choice(buyers)
         self.send(step(one.owner, "trade_ownership", buyer, asset=one.code, seller=one.owner, buyer=buyer, price=cny(10 * one.fen),
-                       client_reference=one.code) for one in sold for buyer in [chance.choice(buyers)])
+                       client_reference=one.code) for one in sold)
 
         offered, count = sources + products, len(lots) * (LOT_DEALS - 2)
         wishes: list[tuple[str, Dataset]] = []

@@ -114,5 +114,6 @@ def questions(market: LargeMarket) -> dict[str, list[str]]:
     asked |= {route: [route] for route in ("/readyz", "/healthz", "/metrics")}
     document = Document((ROOT / "docs/openapi.yaml").read_text(encoding="utf-8"))
     differing = set(asked) ^ {path for method, path in document.operations() if method == "GET"}
-    expect(f"tests/e2e/market_questions.py and docs/openapi.yaml name the same GET routes, but differ in {sorted(differing)}", not differing)
+    expect(f"tests/e2e/market_questions.py and docs/openapi.yaml have the same GET routes; they differ in {sorted(differing)}",
+           not differing)
     return dict(sorted(asked.items()))
