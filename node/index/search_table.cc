@@ -1,6 +1,8 @@
 #include "node/index/search_table.h"
 
 #include <algorithm>
+#include <functional>
+#include <numeric>
 #include <set>
 #include <unordered_map>
 
@@ -80,7 +82,11 @@ void SearchTable::set_facets(Row& row, const CatalogueEntry& entry) {
     row.values.reserve(values.size());
     for (const FacetValue& value : values) {
         const auto next = static_cast<std::uint32_t>(values_.size());
-        row.values.push_back(values_.try_emplace(value, next).first->second);
+        const auto [known, is_new] = values_.try_emplace(value, next);
+        if (is_new) {
+            numbered_.push_back(&known->first);
+        }
+        row.values.push_back(known->second);
     }
 }
 
@@ -125,8 +131,7 @@ Status SearchTable::put(const std::vector<CatalogueEntry>& entries) {
     return batch.empty() ? Status() : terms_->write(batch, /*sync=*/false);
 }
 
-Status SearchTable::mark(const Bytes& prefix, std::uint64_t bit, std::vector<Found>& found,
-                         double& work) const {
+Status SearchTable::mark(const Bytes& prefix, std::uint64_t bit, double& work) {
     for (KvRange range{prefix, {}, kTermsPerScan};;) {
         SANQUAN_TRY_ASSIGN(const auto page, terms_->scan(range));
         ++work;
@@ -135,11 +140,14 @@ Status SearchTable::mark(const Bytes& prefix, std::uint64_t bit, std::vector<Fou
             for (std::size_t at = 0; at < list.size(); at += 2) {
                 const auto posting = index_keys::number_in(ByteView(list).substr(at, 2));
                 const std::size_t row = first + (posting >> 1U);
-                if (row >= found.size()) {
+                if (row >= found_.size()) {
                     return fail(Code::kCorrupt, "the search index is damaged; ask again");
                 }
-                found[row].anywhere |= bit;
-                found[row].in_title |= (posting & 1U) == kPostedInTitle ? bit : 0;
+                if (found_[row].anywhere == 0) {
+                    marked_.push_back(static_cast<std::uint32_t>(row));
+                }
+                found_[row].anywhere |= bit;
+                found_[row].in_title |= (posting & 1U) == kPostedInTitle ? bit : 0;
             }
         }
         if (page.size() < kTermsPerScan) {
@@ -163,46 +171,46 @@ Relevance SearchTable::Found::relevance(const SearchWords& words) const {
     return (words.as_typed & ~anywhere) == 0 ? Relevance::kTextAsTyped : Relevance::kText;
 }
 
-Result<std::vector<Relevance>> SearchTable::match(const SearchQuestion& question,
-                                                  double& work) const {
-    std::vector<Found> found(rows_.size());
+bool SearchTable::Row::is_offered_to(const SearchQuestion& question) const {
+    return is_current &&
+           (is_open || question.sees_closed ||
+            (is_in_public_terms && question.sees_on_application)) &&
+           (!question.among || std::ranges::binary_search(*question.among, asset(), std::less<>()));
+}
+
+Result<std::vector<SearchTable::Hit>> SearchTable::match(const SearchQuestion& question,
+                                                         double& work) {
+    for (const std::uint32_t row : std::exchange(marked_, {})) {
+        found_[row] = {};
+    }
+    found_.resize(rows_.size());
     std::uint64_t bit = 1;
     for (const std::string& prefix : question.words.prefixes) {
-        SANQUAN_TRY(mark(kOpenTerms + prefix, bit, found, work));
+        SANQUAN_TRY(mark(kOpenTerms + prefix, bit, work));
         if (question.sees_closed) {
-            SANQUAN_TRY(mark(kClosedTerms + prefix, bit, found, work));
+            SANQUAN_TRY(mark(kClosedTerms + prefix, bit, work));
         }
         bit <<= 1U;
     }
-    std::vector<Relevance> all(rows_.size());
-    std::ranges::transform(found, all.begin(),
-                           [&](const Found& one) { return one.relevance(question.words); });
-    if (!question.among) {
-        return all;
+    if (question.words.needs.empty()) {
+        marked_.resize(rows_.size());
+        std::iota(marked_.begin(), marked_.end(), 0U);
     }
-    std::vector<Relevance> chosen(rows_.size(), Relevance::kNone);
-    for (const std::string& code : *question.among) {
-        PackedCode packed{};
-        code.copy(packed.data(), packed.size());
-        if (const auto known = row_of_.find(packed); known != row_of_.end()) {
-            chosen[known->second] = all[known->second];
+    work += static_cast<double>(marked_.size()) / kRowsPerToken;
+    std::vector<Hit> hits;
+    for (const std::uint32_t row : marked_) {
+        const Relevance relevance = found_[row].relevance(question.words);
+        if (relevance != Relevance::kNone && rows_[row].is_offered_to(question)) {
+            hits.emplace_back(row, relevance);
         }
     }
-    return chosen;
+    return hits;
 }
 
-bool SearchTable::is_hit(std::size_t row, Relevance match, const SearchQuestion& question) const {
-    return match != Relevance::kNone && rows_[row].is_current &&
-           (rows_[row].is_open || question.sees_closed ||
-            (rows_[row].is_in_public_terms && question.sees_on_application));
-}
-
-void SearchTable::add_counts(const std::vector<std::uint32_t>& counts, SearchResult& result) const {
+void SearchTable::add_counts(const Counts& counts, SearchResult& result) const {
     std::map<std::string_view, std::vector<std::pair<std::uint32_t, std::string_view>>> facets;
-    for (const auto& [value, number] : values_) {
-        if (counts[number] > 0) {
-            facets[value.first].emplace_back(counts[number], value.second);
-        }
+    for (const auto& [number, count] : counts) {
+        facets[numbered_[number]->first].emplace_back(count, numbered_[number]->second);
     }
     for (auto& [facet, found] : facets) {
         std::ranges::sort(found, [](const auto& a, const auto& b) {
@@ -215,16 +223,14 @@ void SearchTable::add_counts(const std::vector<std::uint32_t>& counts, SearchRes
     }
 }
 
-Result<SearchResult> SearchTable::find(const SearchQuestion& question) const {
+Result<SearchResult> SearchTable::find(const SearchQuestion& question) {
     SearchResult result;
-    result.work = static_cast<double>(rows_.size() + values_.size()) / kRowsPerToken;
-    SANQUAN_TRY_ASSIGN(const auto matches, match(question, result.work));
+    SANQUAN_TRY_ASSIGN(auto hits, match(question, result.work));
     if (question.wants_all) {
-        for (const auto& [code, row] : row_of_) {
-            if (is_hit(row, matches[row], question)) {
-                result.codes.emplace_back(code.data(), code.size());
-                result.relevance.push_back(matches[row]);
-            }
+        std::ranges::sort(hits, {}, [this](const Hit& hit) { return rows_[hit.first].asset(); });
+        for (const auto& [row, relevance] : hits) {
+            result.codes.emplace_back(rows_[row].asset());
+            result.relevance.push_back(relevance);
         }
         result.total = result.codes.size();
         return result;
@@ -234,23 +240,23 @@ Result<SearchResult> SearchTable::find(const SearchQuestion& question) const {
         const auto known = values_.find(filter);
         return known == values_.end() ? UINT32_MAX : known->second;
     });
-    std::vector<std::uint32_t> counts(values_.size());
+    Counts counts;
     std::set<std::string> best;  // as cursors; one more than the page holds
     std::string place;
-    for (std::size_t i = 0; i < matches.size(); ++i) {
-        const Row& row = rows_[i];
+    for (const auto& [number, relevance] : hits) {
+        const Row& row = rows_[number];
         const auto has = [&](std::uint32_t value) {
             return std::ranges::find(row.values, value) != row.values.end();
         };
-        if (!is_hit(i, matches[i], question) || !std::ranges::all_of(wanted, has)) {
+        if (!std::ranges::all_of(wanted, has)) {
             continue;
         }
         ++result.total;
         for (const std::uint32_t value : row.values) {
             ++counts[value];
         }
-        const char rank = matches[i] <= Relevance::kTitle ? '0' : '1';
-        place.assign(1, row.is_withdrawn ? '2' : rank).append(row.code.data(), row.code.size());
+        const char rank = relevance <= Relevance::kTitle ? '0' : '1';
+        place.assign(1, row.is_withdrawn ? '2' : rank).append(row.asset());
         const bool is_full = best.size() > question.limit;
         if (place > question.cursor && (!is_full || place < *best.rbegin())) {
             best.insert(place);

@@ -11,6 +11,7 @@
 #include <optional>
 #include <string>
 #include <string_view>
+#include <unordered_map>
 #include <utility>
 #include <vector>
 
@@ -34,7 +35,7 @@ enum class Relevance : std::uint8_t { kTitleAsTyped, kTitle, kTextAsTyped, kText
 struct SearchQuestion {
     SearchWords words;
     std::vector<FacetValue> filters;
-    std::optional<std::vector<std::string>> among;  // the only codes that may match
+    std::optional<std::vector<std::string>> among;  // the only codes that may match, sorted
     bool sees_closed = false;
     bool sees_on_application = false;  // as the shop does, whatever the access level
     std::string cursor;                // empty, or the last hit's rank (one digit) and asset code
@@ -60,8 +61,8 @@ class SearchTable {
 
     // Adds or replaces up to kBatchEntriesMax entries. After kIo or kCorrupt, discard the table.
     Status put(const std::vector<CatalogueEntry>& entries);
-    // kIo, kCorrupt.
-    Result<SearchResult> find(const SearchQuestion& question) const;
+    // A question with words visits only the rows that have one of them. kIo, kCorrupt.
+    Result<SearchResult> find(const SearchQuestion& question);
 
     [[nodiscard]] std::size_t size() const { return row_of_.size(); }
     // Whether replaced rows outnumber current ones, so that a new table would be much smaller.
@@ -78,6 +79,9 @@ class SearchTable {
         bool is_withdrawn = false;
         std::uint32_t revisions = 0;
         std::vector<std::uint32_t> values;  // numbers from `values_`
+
+        [[nodiscard]] std::string_view asset() const { return {code.data(), code.size()}; }
+        [[nodiscard]] bool is_offered_to(const SearchQuestion& question) const;
     };
     // The prefixes that a row has, as masks of SearchWords.
     struct Found {
@@ -87,19 +91,23 @@ class SearchTable {
         [[nodiscard]] Relevance relevance(const SearchWords& words) const;
     };
 
+    using Hit = std::pair<std::uint32_t, Relevance>;  // a row, and how well it matches
+    using Counts = std::unordered_map<std::uint32_t, std::uint32_t>;  // by number from `values_`
+
     void set_facets(Row& row, const CatalogueEntry& entry);
-    Status mark(const Bytes& prefix, std::uint64_t bit, std::vector<Found>& found,
-                double& work) const;
-    Result<std::vector<Relevance>> match(const SearchQuestion& question, double& work) const;
-    [[nodiscard]] bool is_hit(std::size_t row, Relevance match,
-                              const SearchQuestion& question) const;
-    void add_counts(const std::vector<std::uint32_t>& counts, SearchResult& result) const;
+    Status mark(const Bytes& prefix, std::uint64_t bit, double& work);
+    Result<std::vector<Hit>> match(const SearchQuestion& question, double& work);
+    void add_counts(const Counts& counts, SearchResult& result) const;
 
     // Key: audience, term, the batch's first row. Value: two bytes per row, its offset and whether the term is outside the title.
     std::unique_ptr<KvStore> terms_;
     std::deque<Row> rows_;
     std::map<PackedCode, std::uint32_t> row_of_;
     std::map<FacetValue, std::uint32_t> values_;
+    std::vector<const FacetValue*> numbered_;  // the keys of `values_`
+    // Of the latest question. Only the rows in `marked_` have to be cleared for the next one.
+    std::vector<Found> found_;
+    std::vector<std::uint32_t> marked_;
 };
 
 }  // namespace sanquan::node

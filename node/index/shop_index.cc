@@ -40,6 +40,22 @@ ShopRow make_shop_row(const StateSnapshot& state, const wire::ListingRecord& lis
             .is_trial = plan->plan().trial()};
 }
 
+template <typename ByAsset, typename Visit>
+void visit_among(const ByAsset& all, const std::optional<std::vector<std::string>>& among,
+                 const Visit& visit) {
+    if (!among) {
+        for (const auto& [asset, value] : all) {
+            visit(asset, value);
+        }
+        return;
+    }
+    for (const std::string& asset : *among) {
+        if (const auto found = all.find(asset); found != all.end()) {
+            visit(asset, found->second);
+        }
+    }
+}
+
 }  // namespace
 
 ShopIndex::ShopIndex(const LedgerService& ledger)
@@ -54,25 +70,26 @@ ShopIndex::ShopIndex(const LedgerService& ledger)
                          datasets_.clear();
                      }}) {}
 
-Status ShopIndex::walk(bool only_public, const Visitor& visit, bool with_datasets) {
+Status ShopIndex::walk(bool only_public, const Visitor& visit, bool with_datasets,
+                       const std::optional<std::vector<std::string>>& among) {
     const std::lock_guard lock(mutex_);
     if (!keys_.catch_up()) {
         return fail(Code::kTimeout, "the node is reading the listings; ask again shortly");
     }
     const StateSnapshot state = ledger_.state();
     const bool has_form = reports::has_public_listings(*state.view, state.height.next());
-    for (const auto& [asset, listings] : rows_) {
+    visit_among(rows_, among, [&](const std::string& asset, const auto& listings) {
         for (const auto& [id, row] : listings) {
             if (state.time.value < row.valid_until_ms &&
                 (!only_public || row.publicity.is_public(has_form, state.time))) {
                 visit(asset, id, row);
             }
         }
-    }
+    });
     if (with_datasets) {
-        for (const auto& [asset, row] : datasets_) {
+        visit_among(datasets_, among, [&](const std::string& asset, const ShopRow& row) {
             visit(asset, asset, row);
-        }
+        });
     }
     return {};
 }

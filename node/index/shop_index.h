@@ -8,6 +8,7 @@
 #include <mutex>
 #include <optional>
 #include <string>
+#include <vector>
 
 #include "ledger/base/amount.h"
 #include "ledger/model/provision.h"
@@ -39,7 +40,9 @@ class ShopIndex {
     // Visits the listings that have not expired, in the order of their assets' codes. The rows cover every block before
     // the call. kTimeout while they are read from a large state.
     // With `with_datasets`, the provided datasets follow, with their codes in place of a listing's id.
-    Status walk(bool only_public, const Visitor& visit, bool with_datasets = false);
+    // With `among`, which is sorted, it looks only at those assets.
+    Status walk(bool only_public, const Visitor& visit, bool with_datasets = false,
+                const std::optional<std::vector<std::string>>& among = {});
 
   private:
     void read(const StateSnapshot& state, const Bytes& key, const Bytes& value);

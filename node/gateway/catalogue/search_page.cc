@@ -101,9 +101,16 @@ Result<Answer> search_page(const LedgerService& ledger, Indexes& indexes, const 
                            const MaybeViewer& viewer) {
     SANQUAN_TRY_ASSIGN(auto question, read_search(call, viewer));
     if (call.parameter("for_sale") == "true") {
+        std::optional<std::vector<std::string>> matching;
+        if (call.parameter("q")) {
+            SANQUAN_TRY_ASSIGN(auto found, find_all_assets(indexes.search(), call, viewer));
+            matching = std::move(found.codes);
+        }
         auto& codes = question.among.emplace();
-        SANQUAN_TRY(indexes.shop().walk(!viewer, [&](const std::string& asset, const std::string&,
-                                                     const ShopRow&) { codes.push_back(asset); }));
+        const auto note = [&](const std::string& asset, const std::string&, const ShopRow&) {
+            codes.push_back(asset);
+        };
+        SANQUAN_TRY(indexes.shop().walk(!viewer, note, /*with_datasets=*/false, matching));
     }
     SANQUAN_TRY_ASSIGN(const auto result, indexes.search().find(question));
     const StateSnapshot state = ledger.state();

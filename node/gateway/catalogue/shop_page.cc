@@ -73,6 +73,14 @@ struct ShopQuestion {
                    : row.price.plus(Amount(1)).value_or(row.price);
     }
 
+    // The only assets that can match; nothing stands for all.
+    [[nodiscard]] std::optional<std::vector<std::string>> candidates() const {
+        if (!assets.empty()) {
+            return std::vector<std::string>(assets.begin(), assets.end());
+        }
+        return found ? std::optional(found->codes) : std::nullopt;
+    }
+
     // Nothing for an asset that is not asked for.
     [[nodiscard]] std::optional<unsigned> relevance_of(const std::string& asset) const {
         if (!assets.empty() && !assets.contains(asset)) {
@@ -205,7 +213,7 @@ Result<ShopMatches> match_offers(ShopIndex& index, const ShopQuestion& question,
             matches.has_more = true;
         }
     };
-    SANQUAN_TRY(index.walk(only_public, note, question.way.has_value()));
+    SANQUAN_TRY(index.walk(only_public, note, question.way.has_value(), question.candidates()));
     return matches;
 }
 
