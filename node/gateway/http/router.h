@@ -32,10 +32,15 @@ class Router {
 
     [[nodiscard]] const std::vector<Route>& routes() const { return routes_; }
     [[nodiscard]] ListThreads& list_threads() { return list_threads_; }
+    [[nodiscard]] ListThreads& page_threads() { return page_threads_; }
+    [[nodiscard]] ListThreads& report_threads() { return report_threads_; }
 
   private:
     std::vector<Route> routes_;
-    ListThreads list_threads_;  // last, so that no list outlives what the routes use
+    // Last, so that no list outlives what the routes use.
+    ListThreads list_threads_{ListThreads::kLists};
+    ListThreads page_threads_{ListThreads::kLists};
+    ListThreads report_threads_{ListThreads::kReports};
 };
 
 }  // namespace sanquan::node

@@ -333,10 +333,12 @@ Result<Answer> show_alert_case(const RouteContext& context, const Call& call,
 
 void add_alert_case_routes(Router& router, const RouteContextPtr& context) {
     const auto handler = [&](auto answer) {
-        return member_list(router, context,
-                           [context, answer](const Call& call, const Viewer& viewer) {
-                               return answer(*context, call, viewer);
-                           });
+        return member_list(
+            router, context,
+            [context, answer](const Call& call, const Viewer& viewer) {
+                return answer(*context, call, viewer);
+            },
+            Reach::kPage);
     };
     router.add({"GET",
                 "/v1/alert-cases",

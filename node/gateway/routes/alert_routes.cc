@@ -188,9 +188,11 @@ Result<Answer> alert_feed(const LedgerService& ledger, AlertIndex& index, const 
 void add_alert_routes(Router& router, const RouteContextPtr& context) {
     const auto handler = [&](auto answer) {
         return member_list(
-            router, context, [context, answer](const Call& call, const Viewer& viewer) {
+            router, context,
+            [context, answer](const Call& call, const Viewer& viewer) {
                 return answer(context->ledger, context->indexes->alerts(), call, viewer);
-            });
+            },
+            Reach::kPage);
     };
     router.add({"GET",
                 "/v1/reports/alerts",

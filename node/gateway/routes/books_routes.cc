@@ -14,7 +14,8 @@ void add_books_routes(Router& router, const RouteContextPtr& context) {
             return books_answer(context->ledger, context->indexes->history(), call, viewer, book);
         };
         router.add({"GET", path, std::move(parameters),
-                    member_list(router, context, show, Reach::kWholeState)});
+                    member_list(router, context, show,
+                                book == Book::kStatement ? Reach::kPage : Reach::kWholeState)});
     };
     route("/v1/books/statement", Book::kStatement, {"from", "to", "day", "at"});
     route("/v1/books/invoices", Book::kInvoices, {"months", "vat", "table", "as_issued"});

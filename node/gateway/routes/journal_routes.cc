@@ -85,16 +85,22 @@ void add_journal_routes(Router& router, const RouteContextPtr& context) {
                 "/v1/journal",
                 {"from", "to", "day", "at", "zone", "format", "lang", "party", "asset", "sector",
                  "kind", "code", "reference", "order", "keys", "limit", "cursor"},
-                member_list(router, context, [context](const Call& call, const Viewer& viewer) {
-                    return show_journal(*context, call, viewer);
-                })});
+                member_list(
+                    router, context,
+                    [context](const Call& call, const Viewer& viewer) {
+                        return show_journal(*context, call, viewer);
+                    },
+                    Reach::kPage)});
     router.add({"GET",
                 "/v1/statement",
                 {"from", "to", "day", "at", "zone", "format", "lang", "party", "currency", "limit",
                  "cursor", "details"},
-                member_list(router, context, [context](const Call& call, const Viewer& viewer) {
-                    return show_statement(*context, call, viewer);
-                })});
+                member_list(
+                    router, context,
+                    [context](const Call& call, const Viewer& viewer) {
+                        return show_statement(*context, call, viewer);
+                    },
+                    Reach::kPage)});
     router.add({"GET",
                 "/v1/deals",
                 {"from", "to", "day", "at", "zone", "format", "lang", "party", "asset", "products",
@@ -104,7 +110,7 @@ void add_journal_routes(Router& router, const RouteContextPtr& context) {
                     [context](const Call& call, const Viewer& viewer) {
                         return show_deals(*context, call, viewer);
                     },
-                    Reach::kWholeState)});
+                    Reach::kPage)});
     router.add("GET", "/v1/time/{when}", {"zone"},
                public_read(context, [context](const Call& call, const MaybeViewer& /*viewer*/) {
                    return show_height_at(context->ledger, call);

@@ -140,7 +140,7 @@ void add_report_routes(Router& router, const RouteContextPtr& context) {
                 "/v1/waiting",
                 {"within", "top", "from", "to", "day", "at", "zone", "format", "lang", "limit",
                  "cursor", "q", "kind", "sector", "late", "order"},
-                member_list(router, context, show_waiting, Reach::kWholeState)});
+                member_list(router, context, show_waiting, Reach::kInbox)});
 }
 
 }  // namespace sanquan::node

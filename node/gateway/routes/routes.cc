@@ -37,20 +37,26 @@ Result<MaybeViewer> admit_reader(const RouteContext& context, const Call& call) 
     return viewer;
 }
 
+std::uint64_t steps_allowed(const Call& call, const MaybeViewer& viewer, Reach reach) {
+    if (viewer && reach != Reach::kRecords) {
+        return kWholeStateStepsMax;
+    }
+    return viewer && call.parameter("at") ? kMemberStepsMax : kAnonymousStepsMax;
+}
+
+ListThreads& threads_for(Router& router, const Call& call, Reach reach) {
+    const bool is_past = call.parameter("at") || call.parameter("to") || call.parameter("day");
+    if (reach == Reach::kWholeState || (reach == Reach::kInbox && is_past)) {
+        return router.report_threads();
+    }
+    return reach == Reach::kPage || is_past ? router.page_threads() : router.list_threads();
+}
+
 Answer answer_and_charge(const RouteContext& context, const Call& call, const MaybeViewer& viewer,
-                         const PublicHandler& handler, Reach reach) {
-    // BOUND: one thread of the gateway, so that the other stays with those who submit.
-    std::unique_lock far_look(*context.far_look, std::defer_lock);
-    const bool is_whole = reach == Reach::kWholeState;
-    const bool asks_far = viewer && (is_whole || call.parameter("at"));
-    const bool may_look_far = asks_far && far_look.try_lock();
-    const std::uint64_t far_steps = is_whole ? kWholeStateStepsMax : kMemberStepsMax;
-    const ReadAllowance allowance(may_look_far ? far_steps : kAnonymousStepsMax);
+                         const PublicHandler& handler, std::uint64_t steps_max) {
+    const ReadAllowance allowance(steps_max);
     const WalkDeadline deadline(call.stopping, AdmissionGate::Clock::now() + kHiddenWorkTimeMax);
     auto answer = handler(call, viewer);
-    if (asks_far && !may_look_far && !answer && answer.error().code == Code::kTooLong) {
-        answer = fail(Code::kRateLimited, "another history query is running; retry shortly");
-    }
     // A refusal may have read as much as an answer.
     const double sent =
         answer ? static_cast<double>(answer->body.size()) / kTextBytesPerByteRead : 0;
@@ -65,6 +71,24 @@ Answer answer_and_charge(const RouteContext& context, const Call& call, const Ma
                : context.gate.charge(call.remote, work, now);
     }
     return answer ? std::move(*answer) : read_problem(context.ledger, call, answer.error());
+}
+
+// BOUND: only one thread of the gateway looks far into the past, so that the other stays with those who submit.
+Answer answer_at_once(const RouteContext& context, const Call& call, const MaybeViewer& viewer,
+                      const PublicHandler& handler) {
+    const std::uint64_t steps_max = steps_allowed(call, viewer, Reach::kRecords);
+    std::unique_lock far_look(*context.far_look, std::defer_lock);
+    if (steps_max == kAnonymousStepsMax || far_look.try_lock()) {
+        return answer_and_charge(context, call, viewer, handler, steps_max);
+    }
+    const auto look_nearby = [&handler](const Call& asked, const MaybeViewer& reader) {
+        auto answer = handler(asked, reader);
+        if (!answer && answer.error().code == Code::kTooLong) {
+            answer = fail(Code::kRateLimited, "another history query is running; retry shortly");
+        }
+        return answer;
+    };
+    return answer_and_charge(context, call, viewer, look_nearby, kAnonymousStepsMax);
 }
 
 PublicHandler for_members(std::function<Result<Answer>(const Call&, const Viewer&)> handler) {
@@ -83,7 +107,7 @@ std::function<Answer(const Call&)> public_read(const RouteContextPtr& context,
                                                PublicHandler handler) {
     return [context, handler = std::move(handler)](const Call& call) {
         const auto viewer = admit_reader(*context, call);
-        return viewer ? answer_and_charge(*context, call, *viewer, handler, Reach::kRecords)
+        return viewer ? answer_at_once(*context, call, *viewer, handler)
                       : problem(viewer.error(), call.language);
     };
 }
@@ -96,8 +120,7 @@ std::function<Answer(const Call&)> member_read(
 
 Handler public_list(Router& router, const RouteContextPtr& context, PublicHandler handler,
                     Reach reach) {
-    return [threads = &router.list_threads(), context, reach, handler = std::move(handler)](
-               Call call, const Reply& reply) {
+    return [&router, context, reach, handler = std::move(handler)](Call call, const Reply& reply) {
         const Language language = call.language;
         const auto viewer = admit_reader(*context, call);
         if (!viewer) {
@@ -106,15 +129,20 @@ Handler public_list(Router& router, const RouteContextPtr& context, PublicHandle
         }
         ListThreads::Caller caller{*viewer ? (*viewer)->account() : call.remote,
                                    viewer->has_value()};
+        ListThreads& threads = threads_for(router, call, reach);
+        const Error busy{
+            Code::kRateLimited,
+            &threads == &router.report_threads()
+                ? "this node is busy with other reports; retry shortly, or ask another node"
+                : "too many lists are waiting; retry shortly"};
         auto work = [context, handler, reach, reply, reader = *viewer,
                      call = std::move(call)](const std::stop_token& stop) mutable {
             call.stopping = stop;
-            reply(answer_and_charge(*context, call, reader, handler, reach));
+            reply(answer_and_charge(*context, call, reader, handler,
+                                    steps_allowed(call, reader, reach)));
         };
-        if (!threads->post(std::move(caller), std::move(work))) {
-            reply(problem(Error{Code::kRateLimited, "too many lists are waiting; retry shortly"},
-                          language));
-        }
+        threads.post(std::move(caller), std::move(work),
+                     [reply, busy, language] { reply(problem(busy, language)); });
     };
 }
 

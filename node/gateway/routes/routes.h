@@ -22,7 +22,7 @@ struct RouteContext {
     GatewayLimits limits;
     std::unique_ptr<Indexes> indexes;
     std::unique_ptr<std::mutex> far_look =
-        std::make_unique<std::mutex>();  // held by who looks far into the past
+        std::make_unique<std::mutex>();  // held during long work on a gateway thread
 };
 using RouteContextPtr = std::shared_ptr<RouteContext>;
 
@@ -61,8 +61,13 @@ void add_alert_routes(Router& router, const RouteContextPtr& context);
 Status add_console_routes(Router& router, const RouteContextPtr& context,
                           const std::filesystem::path& console_dir);
 
-// How much of the state a handler may have to read.
-enum class Reach : std::uint8_t { kRecords, kWholeState };
+// How much a handler may have to read. Lists, pages and reports have separate queues, so that none waits for another kind.
+enum class Reach : std::uint8_t {
+    kRecords,     // a list; with ?at= it waits among the pages
+    kInbox,       // a list of any size; about the past, it waits among the reports
+    kPage,        // thousands of rows of an export
+    kWholeState,  // a report
+};
 
 // Wraps a handler of a public read: it costs the address one token of its anonymous budget, unless
 // the caller proves who it is. The work of an answer (Answer::work, its size, and what the handler's thread has read:

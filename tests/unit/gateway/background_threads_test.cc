@@ -6,35 +6,86 @@
 #include "node/gateway/http/list_threads.h"
 #include "node/index/follower.h"
 #include "tests/support/catch.h"
+#include "tests/unit/gateway/kept_ledger.h"
 #include "tests/unit/gateway/test_server.h"
 
 namespace sanquan::node {
 namespace {
 
-TEST_CASE("one caller cannot take every list thread", "[gateway][listing]") {
+void wait_until_stopped(const std::stop_token& stop) {
+    std::mutex mutex;
+    std::unique_lock lock(mutex);
+    std::condition_variable_any().wait(lock, stop, [] { return false; });
+}
+
+struct QueuedLists {
+    explicit QueuedLists(const ListThreads::Limits& limits) : threads(limits) {}
+
+    void post_endless(const ListThreads::Caller& caller) {
+        const auto endless = [this](const std::stop_token& stop) {
+            ++started;
+            wait_until_stopped(stop);
+        };
+        threads.post(caller, endless, [this] { ++refused; });
+    }
+
     std::atomic<std::size_t> started = 0;
-    std::atomic<bool> is_answered = false;
+    std::atomic<std::size_t> refused = 0;
     ListThreads threads;
-    const auto endless = [&](const std::stop_token& stop) {
-        ++started;
-        std::mutex mutex;
-        std::unique_lock lock(mutex);
-        std::condition_variable_any().wait(lock, stop, [] { return false; });
-    };
+};
+
+TEST_CASE("one caller cannot take every list thread", "[gateway][listing]") {
+    std::atomic<bool> is_answered = false;
+    QueuedLists lists(ListThreads::kLists);
     const bool is_member = GENERATE(true, false);
     for (const char* address : {"192.0.2.1", "192.0.2.2", "192.0.2.3", "192.0.2.4"}) {
-        REQUIRE(threads.post({is_member ? "X-GREEDY" : address, is_member}, endless));
+        lists.post_endless({is_member ? "X-GREEDY" : address, is_member});
     }
-    REQUIRE(eventually([&] { return started == 2; }));
-    REQUIRE(threads.post({"X-OTHER", true}, [&](const std::stop_token&) { is_answered = true; }));
+    REQUIRE(eventually([&] { return lists.started == 2; }));
+    lists.threads.post(
+        {"X-OTHER", true}, [&](const std::stop_token&) { is_answered = true; }, [] {});
     CHECK(eventually([&] { return is_answered.load(); }));
-    CHECK(started == 2);
+    CHECK(lists.started == 2);
+    CHECK(lists.refused == 0);
 
-    std::size_t queued = 0;
-    while (threads.post({is_member ? "X-GREEDY" : "192.0.2.1", is_member}, endless)) {
-        REQUIRE(++queued <= ListThreads::kWaitingPerCallerMax);
+    for (std::size_t queued = 0; lists.refused == 0; ++queued) {
+        REQUIRE(queued <= ListThreads::kLists.waiting_per_caller);
+        lists.post_endless({is_member ? "X-GREEDY" : "192.0.2.1", is_member});
     }
-    CHECK(threads.post({"X-OTHER", true}, [](const std::stop_token&) {}));
+    lists.post_endless({"X-OTHER", true});
+    CHECK(lists.refused == 1);
+}
+
+TEST_CASE("a report that waits too long is refused while the others still run", "[gateway]") {
+    auto limits = ListThreads::kReports;
+    limits.wait = std::chrono::milliseconds(50);
+    QueuedLists reports(limits);
+    for (const char* member : {"X-A", "X-A", "X-B", "X-C", "X-D"}) {
+        reports.post_endless({member, true});
+    }
+    CHECK(eventually([&] { return reports.started + reports.refused == 5; }));
+    CHECK(reports.started <= limits.running);
+}
+
+TEST_CASE("the inbox and the shop answer while reports and exports take all their threads",
+          "[gateway]") {
+    RoutedLedger api;
+    for (ListThreads* threads : {&api.router().report_threads(), &api.router().page_threads()}) {
+        for (const char* member : {"X-A", "X-B", "X-C", "X-D"}) {
+            threads->post({member, true}, wait_until_stopped, [] {});
+        }
+        for (std::size_t i = 0; i < ListThreads::kLists.waiting_per_caller; ++i) {
+            threads->post({"X-OW", true}, wait_until_stopped, [] {});
+        }
+    }
+    for (const char* target :
+         {"/v1/waiting?limit=8", "/v1/waiting", "/v1/shop", "/v1/market/orders"}) {
+        CHECK_FALSE(api.text("X-OW", target).empty());
+    }
+    for (const char* target : {"/v1/reports/due", "/v1/waiting?at=0", "/v1/books/month"}) {
+        CHECK(api.ask("X-OW", target).body.find("busy with other reports") != std::string::npos);
+    }
+    CHECK(api.ask("X-OW", "/v1/deals").status == 429);
 }
 
 class CountedIndex final : public Follower::Index {

@@ -384,7 +384,8 @@ TEST_CASE("questions deep into the past leave a thread to the others", "[gateway
     CHECK(other.wait_for(std::chrono::seconds(5)) == std::future_status::ready);
     go_on.set_value();
     CHECK(other.get());
-    CHECK(first.get() != second.get());
+    CHECK(first.get());
+    CHECK(second.get());
 }
 
 TEST_CASE("a body that is announced and does not come keeps nobody out", "[gateway]") {

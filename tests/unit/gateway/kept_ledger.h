@@ -183,6 +183,7 @@ inline Answer answer_of(const Router& router, Call call) {
 class RoutedLedger {
   public:
     KeptLedger& ledger() { return ledger_; }
+    Router& router() { return *router_; }
 
     // `who` is an organisation of the sample genesis, or empty for a stranger.
     Answer ask(const std::string& who, const std::string& target) {
