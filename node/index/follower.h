@@ -1,4 +1,4 @@
-// The one thread that keeps the node's indexes level with the ledger. The indexes take turns on it.
+// A thread that keeps indexes level with the ledger. The indexes take turns on it.
 //
 // The thread starts with the first wake(), so a node that needs no index pays nothing. Thread-safe.
 #pragma once

@@ -15,7 +15,7 @@ Indexes::Indexes(const LedgerService& ledger, std::unique_ptr<KvStore> store,
                  const std::filesystem::path& folder)
     : history_(ledger, std::move(store), folder),
       pace_(ledger, history_),
-      alerts_(ledger, history_, follower_, folder_beside(folder, "-alerts")),
+      alerts_(ledger, history_, folder_beside(folder, "-alerts")),
       search_(ledger, follower_, folder_beside(folder, "-search")),
       shop_(ledger),
       provisions_(ledger) {

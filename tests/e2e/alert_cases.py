@@ -205,7 +205,30 @@ def check_restart(network):
     expect("a failure is told once", news() + news() == [(audit.name, "down")])
     network.start([audit])
     expect("so is the recovery", news() == [(audit.name, "well")])
-    wait_for("a restart rebuilds the same alerts", lambda: report_of(audit) == report)
+    wait_for("a restart keeps the same alerts", lambda: report_of(audit) == report)
+
+
+def check_saved_memory(play: Play) -> None:
+    """A pattern is found although the node stops, or is killed, after each of its trades."""
+    network, audit = play.network, play.network.audits[0]
+    seller, buyer = play.member("there", 1_000), play.member("back", 1_000)
+    asset = play.asset(seller)
+
+    def found_by(name: str) -> str:
+        return str(network.cli("get", f"{REPORT}?at={height}&asset={asset}", "--as", AUDITOR, "--node", name, check=False).stdout)
+
+    # A rebuild replaces the whole folder.
+    witness = next(network.directory.glob(f"**/{audit.name}/**/index-alerts")) / "witness"
+    witness.touch()
+    for end in (audit.stop, audit.kill, audit.stop):
+        play.do([seller, buyer], "trade_ownership", client_reference=play.unique(), asset=asset, seller=seller, buyer=buyer,
+                price=cny(100))
+        seller, buyer, height = buyer, seller, network.height()
+        wait_for("the node has read the trade", lambda: "tables" in found_by(audit.name))
+        end()
+        network.start([audit])
+    wait_for("both nodes found the return", lambda: '"return"' in found_by(audit.name) == found_by(network.validators[0].name))
+    expect("the alerts were not worked out again", witness.exists())
 
 
 def alerts(bin_dir):
@@ -216,6 +239,7 @@ def alerts(bin_dir):
         check_webhook(network, check_report(play))
         check_mail(play)
         check_restart(network)
+        check_saved_memory(play)
 
 
 CASES = [alerts]

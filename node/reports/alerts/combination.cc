@@ -22,11 +22,11 @@ void Combination::inspect(Inspection& now, const Relations& relations, Name scop
     Trades found{trade};
     std::set<Name> assets{trade.asset};
     for (const Name member : relations.group_of(trade.buyer, now.limits.related)) {
-        const auto list = collected_.find({member, scope});
-        if (list == collected_.end()) {
+        const auto* list = collected_.find({member, scope});
+        if (list == nullptr) {
             continue;
         }
-        for (const Trade& one : list->second) {
+        for (const Trade& one : *list) {
             if (found.size() <= most && now.age_ms(one.time) <= now.limits.combination_ms &&
                 assets.insert(one.asset).second) {
                 found.push_back(one);

@@ -4,6 +4,7 @@
 #include <cstdint>
 #include <optional>
 #include <string>
+#include <tuple>
 #include <vector>
 
 #include "node/reports/alerts/alert.h"
@@ -22,6 +23,8 @@ class CustodyWatch {
     std::vector<Alert> pass_deadline(Height height, TimeMs time,
                                      const journal::BankCalendar& calendar);
 
+    static auto fields(auto& self) { return std::tie(self.accounts_); }
+
   private:
     struct Account {
         journal::Row last;                // its opening, or its latest signed day
@@ -31,6 +34,9 @@ class CustodyWatch {
 
         [[nodiscard]] std::uint64_t awaited() const;
         [[nodiscard]] TimeMs deadline() const;
+        static auto fields(auto& self) {
+            return std::tie(self.last, self.first_owed, self.accounted_for, self.checked);
+        }
     };
 
     Account& account_of(const journal::Row& row);

@@ -48,15 +48,13 @@ bool Customers::explain(const Trades& round, const Thresholds& limits,
         insiders.insert(group.begin(), group.end());
     }
     return std::ranges::all_of(round, [&](const Trade& trade) {
-        const auto licences = by_asset_.find(trade.asset);
-        return licences != by_asset_.end() &&
-               is_like_the_others(trade, licences->second, insiders, limits);
+        const auto* licences = by_asset_.find(trade.asset);
+        return licences != nullptr && is_like_the_others(trade, *licences, insiders, limits);
     });
 }
 
 void Customers::forget(const Inspection& now) {
-    std::erase_if(by_asset_,
-                  [&](const auto& one) { return !now.is_recent(one.second.back().time); });
+    by_asset_.erase_if([&](const auto& one) { return !now.is_recent(one.back().time); });
 }
 
 }  // namespace sanquan::alerts

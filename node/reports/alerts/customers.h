@@ -3,7 +3,6 @@
 // In a busy market, honest sellers also buy from each other. What sets their trades apart is that other customers pay as much.
 #pragma once
 
-#include <map>
 #include <vector>
 
 #include "node/reports/alerts/inspection.h"
@@ -18,9 +17,10 @@ class Customers {
     [[nodiscard]] bool explain(const Trades& round, const Thresholds& limits,
                                const Relations& relations) const;
     void forget(const Inspection& now);
+    void list_maps(RememberedMaps& all) { all.push_back(&by_asset_); }
 
   private:
-    std::map<Name, Trades> by_asset_;  // the newest licences, oldest first
+    Remembered<Name, Trades> by_asset_;  // the newest licences, oldest first
 };
 
 }  // namespace sanquan::alerts

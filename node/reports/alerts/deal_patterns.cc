@@ -95,7 +95,7 @@ void DealPatterns::inspect(Inspection& now, const std::string& order, const Deal
                 find_underpayment(now, *facts.underpayment);
             }
             if (!facts.agreed.is_zero()) {
-                payers_.insert(trade.buyer);
+                payers_.put(trade.buyer, true);
                 note_deal(orders_[shop], deal);
                 if (facts.is_deposit) {
                     find_swap(now, deal);
@@ -150,7 +150,8 @@ void DealPatterns::find_swap(Inspection& now, const NotedDeal& deal) {
 
 // The owners may have meant to lower their terms, so one look at each grant is enough.
 void DealPatterns::find_underpayment(Inspection& now, const Underpayment& lack) {
-    if (underpaying_grants_.insert(lack.grant).second) {
+    if (!underpaying_grants_.contains(lack.grant)) {
+        underpaying_grants_.put(lack.grant, true);
         now.findings.push_back({Rule::kUnderpaidOwner,
                                 nullptr,
                                 {now.trade},
@@ -224,13 +225,13 @@ void DealPatterns::find_stuck_series(Inspection& now, const std::string& owner) 
 
 void DealPatterns::forget(const Inspection& now) {
     const auto is_stale = [&](const auto& entry) {
-        return std::ranges::none_of(entry.second,
+        return std::ranges::none_of(entry,
                                     [&](const NotedDeal& one) { return still_counts(now, one); });
     };
-    std::erase_if(orders_, is_stale);
-    std::erase_if(refunds_, is_stale);
-    std::erase_if(deposits_, is_stale);
-    std::erase_if(trials_, is_stale);
+    orders_.erase_if(is_stale);
+    refunds_.erase_if(is_stale);
+    deposits_.erase_if(is_stale);
+    trials_.erase_if(is_stale);
 }
 
 }  // namespace sanquan::alerts

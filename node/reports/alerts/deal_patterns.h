@@ -3,8 +3,6 @@
 #pragma once
 
 #include <cstdint>
-#include <map>
-#include <set>
 #include <string>
 #include <tuple>
 #include <utility>
@@ -22,6 +20,10 @@ struct NotedDeal {
     std::string order;
     std::uint64_t term_ms = 0;  // of a trial
     bool is_renewal = false;
+
+    static auto fields(auto& self) {
+        return std::tie(self.trade, self.order, self.term_ms, self.is_renewal);
+    }
 };
 using NotedDeals = std::vector<NotedDeal>;
 
@@ -31,6 +33,10 @@ class DealPatterns {
                  const Relations& relations);
     // Drops the deals that are too old to be part of a pattern.
     void forget(const Inspection& now);
+    void list_maps(RememberedMaps& all) {
+        all.insert(all.end(), {&orders_, &refunds_, &deposits_, &trials_, &repeats_, &payers_,
+                               &underpaying_grants_});
+    }
 
   private:
     // SECURITY: each sector is counted alone, so that its authority learns nothing about the others.
@@ -42,13 +48,13 @@ class DealPatterns {
     void find_relay(Inspection& now, const NotedDeals& trials) const;
     void find_stuck_series(Inspection& now, const std::string& owner);
 
-    std::map<Shop, NotedDeals> orders_;
-    std::map<Shop, NotedDeals> refunds_;
-    std::map<std::pair<Name, Name>, NotedDeals> deposits_;  // by seller and buyer
-    std::map<Name, NotedDeals> trials_;                     // by asset
-    std::map<Name, Trades> repeats_;  // by asset: the first ones since its last fresh edition
-    std::set<Name> payers_;           // who has ever ordered at a price
-    std::set<std::string> underpaying_grants_;
+    Remembered<Shop, NotedDeals> orders_;
+    Remembered<Shop, NotedDeals> refunds_;
+    Remembered<std::pair<Name, Name>, NotedDeals> deposits_;  // by seller and buyer
+    Remembered<Name, NotedDeals> trials_;                     // by asset
+    Remembered<Name, Trades> repeats_;  // by asset: the first ones since its last fresh edition
+    Remembered<Name, bool> payers_;     // who has ever ordered at a price
+    Remembered<std::string, bool> underpaying_grants_;
 };
 
 }  // namespace sanquan::alerts

@@ -81,11 +81,12 @@ std::vector<Alert> Detector::inspect(const journal::Row& row, const Thresholds& 
 }
 
 void Detector::inspect_trade(Inspection& now) {
-    if (now.age_ms(swept_) > kSweepIntervalMs) {
-        swept_ = now.trade.time;
+    if (std::uint64_t& swept_ms = counters_[Counter::kSweptMs];
+        now.age_ms(TimeMs{swept_ms}) > kSweepIntervalMs) {
+        swept_ms = now.trade.time.value;
         round_trips_.forget(now);
         deals_.forget(now);
-        std::erase_if(reported_, [&](const auto& one) { return !now.is_recent(one.second); });
+        reported_.erase_if([&](const auto& one) { return !now.is_recent(one); });
     }
     round_trips_.inspect(now, relations_);
     prices_.inspect(now);
@@ -100,12 +101,46 @@ void Detector::inspect_acquisition(Inspection& now, const journal::Row& row) {
     }
 }
 
-Name Detector::name_of(const std::string& id) {
-    const auto [entry, is_new] = names_.try_emplace(id, static_cast<Name>(ids_.size()));
-    if (is_new) {
-        ids_.push_back(id);
+RememberedMaps Detector::maps() {
+    RememberedMaps all{&counters_, &names_, &ids_, &reported_};
+    round_trips_.list_maps(all);
+    prices_.list_maps(all);
+    dormancy_.list_maps(all);
+    relations_.list_maps(all);
+    combination_.list_maps(all);
+    deals_.list_maps(all);
+    return all;
+}
+
+void Detector::resume(SavedMemory& saved) {
+    unsigned number = 0;
+    for (RememberedMap* map : maps()) {
+        map->resume(saved, journal::pack(number++));
     }
-    return entry->second;
+}
+
+void Detector::list_changes(const EntryVisitor& visit) {
+    for (const RememberedMap* map : maps()) {
+        map->list_changes(visit);
+    }
+}
+
+Name Detector::name_of(const std::string& id) {
+    if (id.empty()) {
+        return 0;
+    }
+    if (const Name* known = names_.find(id)) {
+        return *known;
+    }
+    const auto name = static_cast<Name>(++counters_[Counter::kNames]);
+    names_.put(id, name);
+    ids_.put(name, id);
+    return name;
+}
+
+std::string Detector::id_of(Name name) const {
+    const std::string* id = ids_.find(name);
+    return id == nullptr ? std::string() : *id;
 }
 
 Alert Detector::make_alert(const Inspection& now, const Finding& finding) const {
@@ -115,20 +150,20 @@ Alert Detector::make_alert(const Inspection& now, const Finding& finding) const 
     alert.time = now.trade.time;
     alert.rule = finding.rule;
     alert.audience = finding.audience;
-    alert.asset = ids_[common_name(finding.trades, &Trade::asset)];
-    alert.party = ids_[finding.party];
+    alert.asset = id_of(common_name(finding.trades, &Trade::asset));
+    alert.party = id_of(finding.party);
     // A party's silence is a fact about all sectors, and so is that it has never paid.
     if (finding.rule != Rule::kTrialRelay &&
         (finding.rule != Rule::kDormant || finding.party == 0)) {
-        alert.sector = ids_[common_name(finding.trades, &Trade::sector)];
+        alert.sector = id_of(common_name(finding.trades, &Trade::sector));
     }
     if (finding.rule == Rule::kCombination) {
         // SECURITY: the secrecy authority reads these. It needs the datasets, and has no claim to their prices.
         for (const Trade& trade : finding.trades) {
-            add_to_list(alert.asset, ids_[trade.asset]);
+            add_to_list(alert.asset, id_of(trade.asset));
         }
     } else if (now.trade.currency != 0 || !is_about_deals(finding.rule)) {
-        alert.currency = ids_[now.trade.currency];
+        alert.currency = id_of(now.trade.currency);
         alert.amount = finding.amount.value_or(now.trade.price).to_string();
         if (first.currency == now.trade.currency && finding.rule != Rule::kDormant) {
             alert.compared = finding.compared.value_or(first.price).to_string();
@@ -149,7 +184,7 @@ Alert Detector::make_alert(const Inspection& now, const Finding& finding) const 
         previous = &trade;
         for (const Name party : {trade.seller, trade.buyer}) {
             if (parties.insert(party).second) {
-                add_to_list(alert.parties, ids_[party]);
+                add_to_list(alert.parties, id_of(party));
             }
         }
     }

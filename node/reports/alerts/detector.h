@@ -1,7 +1,7 @@
 // Runs every alert rule over the journal, one row at a time. The same rows give the same alerts. Pure.
 #pragma once
 
-#include <map>
+#include <cstdint>
 #include <string>
 #include <vector>
 
@@ -20,14 +20,24 @@ class Detector {
     std::vector<Alert> inspect(const journal::Row& row, const Thresholds& limits,
                                const DealFacts& facts = {});
 
+    // Continues from `saved`, and frees what it has in memory. Without this call, everything stays in memory.
+    void resume(SavedMemory& saved);
+    // The entries that have changed since then.
+    void list_changes(const EntryVisitor& visit);
+
   private:
+    enum class Counter : std::uint8_t { kNames, kSweptMs };
+
+    RememberedMaps maps();
+    [[nodiscard]] std::string id_of(Name name) const;
     void inspect_trade(Inspection& now);
     void inspect_acquisition(Inspection& now, const journal::Row& row);
     Name name_of(const std::string& id);
     [[nodiscard]] Alert make_alert(const Inspection& now, const Finding& finding) const;
 
-    std::map<std::string, Name> names_{{"", 0}};
-    std::vector<std::string> ids_{""};  // by name
+    Remembered<Counter, std::uint64_t> counters_;
+    Remembered<std::string, Name> names_;
+    Remembered<Name, std::string> ids_;
     RoundTrips round_trips_;
     Prices prices_;
     Dormancy dormancy_;
@@ -35,7 +45,6 @@ class Detector {
     Combination combination_;
     DealPatterns deals_;
     Reported reported_;
-    TimeMs swept_;
 };
 
 }  // namespace sanquan::alerts

@@ -18,7 +18,7 @@ void Dormancy::follow(Inspection& now, Name subject, Name party) {
     if (subject == 0) {
         return;
     }
-    auto& [last, woke, burst] = activities_.try_emplace(subject, Activity{now.trade}).first->second;
+    auto& [last, woke, burst] = activities_.find_or_add(subject, Activity{now.trade});
     // The watch lasts a whole period, so that one small trade ahead of the burst does not hide it.
     if (now.age_ms(last.time) >= now.limits.dormant_ms) {
         woke = now.trade.time;

@@ -2,13 +2,13 @@
 #pragma once
 
 #include <cstdint>
-#include <map>
 #include <optional>
 #include <string>
 #include <tuple>
 #include <vector>
 
 #include "node/reports/alerts/alert.h"
+#include "node/reports/alerts/remembered.h"
 #include "node/reports/alerts/thresholds.h"
 
 namespace sanquan::alerts {
@@ -27,6 +27,11 @@ struct Trade {
     Name seller = 0;
     Name buyer = 0;
     Name currency = 0;
+
+    static auto fields(auto& self) {
+        return std::tie(self.price, self.place, self.time, self.transaction, self.kind, self.asset,
+                        self.sector, self.seller, self.buyer, self.currency);
+    }
 };
 
 using Trades = std::vector<Trade>;
@@ -44,7 +49,7 @@ struct Finding {
 };
 
 // When each rule last reported each pair of names.
-using Reported = std::map<std::tuple<Rule, Name, Name>, TimeMs>;
+using Reported = Remembered<std::tuple<Rule, Name, Name>, TimeMs>;
 
 struct Inspection {
     const Trade& trade;
@@ -58,16 +63,15 @@ struct Inspection {
     [[nodiscard]] bool is_recent(TimeMs then) const { return age_ms(then) <= limits.period_ms; }
 
     [[nodiscard]] bool has_claimed(Rule rule, Name first, Name second) const {
-        const auto entry = reported.find({rule, first, second});
-        return entry != reported.end() && is_recent(entry->second);
+        const TimeMs* last = reported.find({rule, first, second});
+        return last != nullptr && is_recent(*last);
     }
     // Succeeds once per period, so that a pattern that goes on does not bury the other alerts.
     bool claim(Rule rule, Name first, Name second) {
-        const auto [entry, is_new] = reported.try_emplace({rule, first, second}, trade.time);
-        if (!is_new && is_recent(entry->second)) {
+        if (has_claimed(rule, first, second)) {
             return false;
         }
-        entry->second = trade.time;
+        reported.put({rule, first, second}, trade.time);
         return true;
     }
 };

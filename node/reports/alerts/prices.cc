@@ -92,8 +92,7 @@ void Prices::inspect(Inspection& now) {
     Window& window = windows_[{trade.sector, trade.currency, trade.kind}];
     // A payment for uses grows with their number, so it is not a price.
     if (trade.kind != journal::Kind::kPaidUse) {
-        Trade& last =
-            last_.try_emplace({trade.asset, trade.currency, trade.kind}, trade).first->second;
+        Trade& last = last_.find_or_add({trade.asset, trade.currency, trade.kind}, trade);
         if (are_far_apart(trade.price, last.price, now.limits.jump_factor)) {
             now.findings.push_back({Rule::kPriceJump,
                                     &Thresholds::jump_factor,

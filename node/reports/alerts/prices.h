@@ -18,10 +18,16 @@ class Window {
     // `party` takes part in the trade that was added last.
     void find_concentration(Inspection& now, Name party) const;
 
+    static auto fields(auto& self) {
+        return std::tie(self.trades_, self.prices_, self.parts_, self.value_);
+    }
+
   private:
     struct Part {
         Amount value;
         std::size_t trades = 0;
+
+        static auto fields(auto& self) { return std::tie(self.value, self.trades); }
     };
 
     void drop_oldest();
@@ -36,12 +42,13 @@ class Window {
 class Prices {
   public:
     void inspect(Inspection& now);
+    void list_maps(RememberedMaps& all) { all.insert(all.end(), {&last_, &windows_}); }
 
   private:
     using Key = std::tuple<Name, Name, journal::Kind>;  // asset or sector, currency, kind
 
-    std::map<Key, Trade> last_;
-    std::map<Key, Window> windows_;
+    Remembered<Key, Trade> last_;
+    Remembered<Key, Window> windows_;
 };
 
 }  // namespace sanquan::alerts

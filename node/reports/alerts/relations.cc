@@ -18,9 +18,8 @@ void Relations::transfer(Name company, Name seller, Name buyer, std::uint64_t ba
 }
 
 std::uint64_t Relations::stake(Name company, Name holder) const {
-    const auto holders = stakes_.find(company);
-    return holders != stakes_.end() && holders->second.contains(holder) ? holders->second.at(holder)
-                                                                        : 0;
+    const auto* holders = stakes_.find(company);
+    return holders != nullptr && holders->contains(holder) ? holders->at(holder) : 0;
 }
 
 std::vector<Name> Relations::group_of(Name party, std::uint64_t basis_points) const {
@@ -35,8 +34,8 @@ std::vector<Name> Relations::group_of(Name party, std::uint64_t basis_points) co
         return ++looked_at < kStakesMax;
     };
     for (std::size_t next = 0; next < group.size(); ++next) {
-        if (const auto holders = stakes_.find(group[next]); holders != stakes_.end()) {
-            for (const auto& [holder, held] : holders->second) {
+        if (const auto* holders = stakes_.find(group[next]); holders != nullptr) {
+            for (const auto& [holder, held] : *holders) {
                 if (!join(holder, held)) {
                     return group;
                 }
@@ -45,8 +44,8 @@ std::vector<Name> Relations::group_of(Name party, std::uint64_t basis_points) co
     }
     for (std::size_t next = 0; next < group.size(); ++next) {
         const Name holder = group[next];
-        if (const auto companies = companies_.find(holder); companies != companies_.end()) {
-            for (const Name company : companies->second) {
+        if (const auto* companies = companies_.find(holder); companies != nullptr) {
+            for (const Name company : *companies) {
                 if (!join(company, stake(company, holder))) {
                     return group;
                 }
@@ -59,8 +58,8 @@ std::vector<Name> Relations::group_of(Name party, std::uint64_t basis_points) co
 void Relations::inspect(Inspection& now) const {
     const auto [one, other] = std::minmax(now.trade.seller, now.trade.buyer);
     std::uint64_t tie = std::max(stake(one, other), stake(other, one));
-    if (const auto holders = stakes_.find(one); holders != stakes_.end()) {
-        for (const auto& [holder, basis_points] : holders->second) {
+    if (const auto* holders = stakes_.find(one); holders != nullptr) {
+        for (const auto& [holder, basis_points] : *holders) {
             tie = std::max(tie, std::min(basis_points, stake(other, holder)));
         }
     }

@@ -17,12 +17,13 @@ class Relations {
     // `party`, those who hold more than `basis_points` of it, and the companies of which any of them holds as much.
     // Stakes are followed through several levels, nearest first.
     [[nodiscard]] std::vector<Name> group_of(Name party, std::uint64_t basis_points) const;
+    void list_maps(RememberedMaps& all) { all.insert(all.end(), {&stakes_, &companies_}); }
 
   private:
     [[nodiscard]] std::uint64_t stake(Name company, Name holder) const;
 
-    std::map<Name, std::map<Name, std::uint64_t>> stakes_;  // basis points by company and holder
-    std::map<Name, std::set<Name>> companies_;              // by holder
+    Remembered<Name, std::map<Name, std::uint64_t>> stakes_;  // basis points by company and holder
+    Remembered<Name, std::set<Name>> companies_;              // by holder
 };
 
 }  // namespace sanquan::alerts

@@ -97,7 +97,7 @@ void RoundTrips::inspect(Inspection& now, const Relations& relations) {
     report(now, Rule::kCircle, circle.empty() ? find_circle(now) : std::move(circle), relations);
     customers_.remember(trade);
     remember(by_seller_[trade.seller], trade);
-    by_pair_.insert_or_assign({trade.seller, trade.buyer}, trade);
+    by_pair_.put({trade.seller, trade.buyer}, trade);
 }
 
 // Suspicious round trips have claims of their own, or a routine one would hide them for a period.
@@ -123,10 +123,8 @@ void RoundTrips::report(Inspection& now, Rule rule, Trades round, const Relation
 }
 
 Trades RoundTrips::find_mutual(const Inspection& now) const {
-    const auto back = by_pair_.find({now.trade.buyer, now.trade.seller});
-    return back != by_pair_.end() && now.is_recent(back->second.time)
-               ? Trades{back->second, now.trade}
-               : Trades();
+    const auto* back = by_pair_.find({now.trade.buyer, now.trade.seller});
+    return back != nullptr && now.is_recent(back->time) ? Trades{*back, now.trade} : Trades();
 }
 
 // Every busy market has circles of unrelated sales, so the search follows only similar prices.
@@ -143,11 +141,11 @@ Trades RoundTrips::find_circle(const Inspection& now) const {
     std::vector<Link> links{{&trade, 0, 1}};
     for (std::size_t at = 0; at < links.size(); ++at) {
         const Link link = links[at];
-        const auto sold = by_seller_.find(link.sale->buyer);
-        if (sold == by_seller_.end() || link.length >= now.limits.circle_parties_max) {
+        const auto* sold = by_seller_.find(link.sale->buyer);
+        if (sold == nullptr || link.length >= now.limits.circle_parties_max) {
             continue;
         }
-        for (auto sale = sold->second.rbegin(); sale != sold->second.rend(); ++sale) {
+        for (auto sale = sold->rbegin(); sale != sold->rend(); ++sale) {
             if (!fits(*sale)) {
                 continue;
             }
@@ -166,12 +164,10 @@ Trades RoundTrips::find_circle(const Inspection& now) const {
 
 void RoundTrips::forget(const Inspection& now) {
     const std::uint64_t kept_ms = std::max(now.limits.return_ms, now.limits.period_ms);
-    std::erase_if(by_asset_,
-                  [&](const auto& one) { return now.age_ms(one.second.back().time) > kept_ms; });
-    std::erase_if(by_seller_,
-                  [&](const auto& one) { return !now.is_recent(one.second.back().time); });
-    std::erase_if(by_pair_, [&](const auto& one) { return !now.is_recent(one.second.time); });
-    std::erase_if(suspicious_, [&](const auto& one) { return !now.is_recent(one.second); });
+    by_asset_.erase_if([&](const auto& one) { return now.age_ms(one.back().time) > kept_ms; });
+    by_seller_.erase_if([&](const auto& one) { return !now.is_recent(one.back().time); });
+    by_pair_.erase_if([&](const auto& one) { return !now.is_recent(one.time); });
+    suspicious_.erase_if([&](const auto& one) { return !now.is_recent(one); });
     customers_.forget(now);
 }
 

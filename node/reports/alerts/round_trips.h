@@ -1,7 +1,6 @@
 // Finds assets and money that come back: the rules return, to-and-fro, mutual and circle. Pure.
 #pragma once
 
-#include <map>
 #include <utility>
 
 #include "node/reports/alerts/customers.h"
@@ -14,6 +13,10 @@ class RoundTrips {
     void inspect(Inspection& now, const Relations& relations);
     // Drops the trades that are too old to be part of a pattern.
     void forget(const Inspection& now);
+    void list_maps(RememberedMaps& all) {
+        all.insert(all.end(), {&by_asset_, &by_seller_, &by_pair_, &suspicious_});
+        customers_.list_maps(all);
+    }
 
   private:
     // Each returns the trades of the round trip that the newest one closes, or none.
@@ -21,9 +24,9 @@ class RoundTrips {
     [[nodiscard]] Trades find_circle(const Inspection& now) const;
     void report(Inspection& now, Rule rule, Trades round, const Relations& relations);
 
-    std::map<Name, Trades> by_asset_;  // sales of ownership
-    std::map<Name, Trades> by_seller_;
-    std::map<std::pair<Name, Name>, Trade> by_pair_;  // the last from seller to buyer
+    Remembered<Name, Trades> by_asset_;  // sales of ownership
+    Remembered<Name, Trades> by_seller_;
+    Remembered<std::pair<Name, Name>, Trade> by_pair_;  // the last from seller to buyer
     Customers customers_;
     Reported suspicious_;  // like Inspection::reported, without the routine round trips
 };

@@ -6,6 +6,7 @@
 #include "ledger/model/asset_code.h"
 #include "node/reports/alerts/detector.h"
 #include "tests/support/catch.h"
+#include "tests/unit/contracts/restarted_detector.h"
 
 namespace sanquan::alerts {
 namespace {
@@ -52,7 +53,7 @@ struct WatchedMarket {
     Thresholds limits = default_thresholds(ChainProfile::kProduction);
     journal::Row row;
     std::uint64_t scale = 1;
-    Detector detector;
+    RestartedDetector detector{2};
     std::vector<Alert> all;
 };
 

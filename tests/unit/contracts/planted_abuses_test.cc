@@ -19,6 +19,7 @@
 #include "node/reports/journal/describe.h"
 #include "node/reports/journal/running_totals.h"
 #include "tests/support/catch.h"
+#include "tests/unit/contracts/restarted_detector.h"
 #include "tests/unit/contracts/script.h"
 
 namespace sanquan::contracts::testing::planted {
@@ -275,7 +276,7 @@ class WatchedMarket {
     }
 
     World world_;
-    alerts::Detector detector_;
+    alerts::RestartedDetector detector_{500};
     alerts::CustodyWatch custody_;
     alerts::Thresholds limits_ = alerts::default_thresholds(ChainProfile::kProduction);
     std::vector<alerts::Alert> raised_;
