@@ -18,9 +18,11 @@ Indexes::Indexes(const LedgerService& ledger, std::unique_ptr<KvStore> store,
       alerts_(ledger, history_, folder_beside(folder, "-alerts")),
       search_(ledger, follower_, folder_beside(folder, "-search")),
       shop_(ledger),
-      provisions_(ledger) {
+      provisions_(ledger),
+      subjects_(ledger, folder_beside(folder, "-subjects")) {
     if (!folder.empty()) {
         follower_.wake(pace_, HistoryPace::kQuietPause);
+        follower_.wake(subjects_, HistoryPace::kQuietPause);
     }
 }
 

@@ -11,13 +11,14 @@
 #include "node/index/provision_index.h"
 #include "node/index/search_index.h"
 #include "node/index/shop_index.h"
+#include "node/index/subject_index.h"
 
 namespace sanquan::node {
 
 class Indexes {
   public:
-    // `store` is the history's database, which open_index() found in `folder`. The alerts and the search use that path with "-alerts" and
-    // "-search" appended. An empty `folder` keeps everything in memory, and only questions then extend the history.
+    // `store` is the history's database, which open_index() found in `folder`. The others use that path with "-alerts", "-search" or
+    // "-subjects" appended. An empty `folder` keeps everything in memory, and only questions then extend the history.
     Indexes(const LedgerService& ledger, std::unique_ptr<KvStore> store,
             const std::filesystem::path& folder);
     Indexes(const Indexes&) = delete;
@@ -29,6 +30,7 @@ class Indexes {
     [[nodiscard]] SearchIndex& search() { return search_; }
     [[nodiscard]] ShopIndex& shop() { return shop_; }
     [[nodiscard]] ProvisionIndex& provisions() { return provisions_; }
+    [[nodiscard]] SubjectIndex& subjects() { return subjects_; }
 
   private:
     Follower follower_;
@@ -38,6 +40,7 @@ class Indexes {
     SearchIndex search_;
     ShopIndex shop_;
     ProvisionIndex provisions_;
+    SubjectIndex subjects_;
 };
 
 }  // namespace sanquan::node

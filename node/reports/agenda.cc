@@ -15,9 +15,6 @@
 namespace sanquan::reports {
 namespace {
 
-constexpr std::uint64_t kDayMs = 86'400'000;
-constexpr std::uint64_t kSoonDays = 30;
-constexpr std::uint64_t kNewsDays = 14;
 constexpr std::uint64_t kItemsShown = 1'000;
 constexpr std::size_t kItemIdDigits = 24;
 
@@ -94,12 +91,12 @@ Agenda::Agenda(const Source& from, const Options& options, const TaskQuery* quer
       governance(contracts::load_existing<wire::GovernanceRecord>(state, keys::governance())),
       query_(query),
       party_(options.party),
-      horizon_ms_(now_ms + options.within_days.value_or(kSoonDays) * kDayMs),
+      horizon_ms_(task_horizon_ms(now_ms, options.within_days)),
       // One row more than a page shows whether another page follows.
       rows_max_(query == nullptr ? options.top.value_or(kItemsShown) : query->limit + 1) {}
 
 bool Agenda::is_news(std::uint64_t since_ms) const {
-    return shortfall(since_ms, now_ms) < kNewsDays * kDayMs;
+    return shortfall(since_ms, now_ms) < kNewsMs;
 }
 
 bool Agenda::fits(const Item& item) const {

@@ -21,6 +21,10 @@ add_test(NAME referee_breaches_of_version_5
 set_tests_properties(referee_no_breach referee_known_harms referee_mended_harms referee_coverage referee_breaches_of_version_4
                      referee_breaches_of_version_5 PROPERTIES TIMEOUT 600 LABELS game)
 
+add_test(NAME referee_inboxes COMMAND sanquan_referee --inboxes --seeds 1..20)
+add_test(NAME referee_inboxes_of_version_5 COMMAND sanquan_referee --inboxes --rules 5 --seeds 21..25)
+set_tests_properties(referee_inboxes referee_inboxes_of_version_5 PROPERTIES TIMEOUT 600 LABELS game)
+
 add_test(NAME referee_2000_games COMMAND sanquan_referee --seeds 1..2000)
 set_tests_properties(referee_2000_games PROPERTIES TIMEOUT 1800 LABELS "game;long" COST 400)
 

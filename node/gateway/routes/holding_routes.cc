@@ -26,6 +26,8 @@ using ShownHolder = std::optional<json::value>;
 
 // Each of them reads all of a holder's licences.
 constexpr double kHoldingsPerToken = 10;
+// BOUND: for one page, which is short if most of them are rights to operate.
+constexpr std::size_t kRightsReadMax = 5'000;
 
 Answer holders_answer(const std::string& name, Page page) {
     const double work = static_cast<double>(page.scanned) / kHoldingsPerToken;
@@ -62,19 +64,30 @@ Result<Answer> show_holding(const RouteContext& context, const Call& call, const
 
 Result<Answer> list_holdings(const RouteContext& context, const Call& call, const Viewer& viewer) {
     const std::string ending = '/' + viewer.organisation;
-    const auto is_own = [&](const std::string& rest) {
-        return rest.size() == kAssetCodeBytes + ending.size() && rest.ends_with(ending);
-    };
-    SANQUAN_TRY_ASSIGN(auto page, read_page(
-                                      context.ledger, call, "right/", is_own,
-                                      [&](const StateSnapshot&, const std::string& rest,
-                                          const Bytes&) { return is_own(rest); },
-                                      [&](const StateSnapshot& state, const std::string& rest,
-                                          const Bytes&) -> Result<ShownHolder> {
-                                          return own_holding(state, context, call,
-                                                             rest.substr(0, kAssetCodeBytes),
-                                                             viewer);
-                                      }));
+    SANQUAN_TRY_ASSIGN(const std::size_t limit, read_limit(call));
+    const auto cursor = call.parameter("cursor");
+    if (cursor && (cursor->size() != kAssetCodeBytes + ending.size() || !cursor->ends_with(ending))) {
+        return tl::unexpected(bad_cursor());
+    }
+    namespace subjects = reports::subjects;
+    SANQUAN_TRY_ASSIGN(const auto level, context.indexes->subjects().open());
+    const Bytes own = subjects::list(subjects::Shelf::kRights, viewer.organisation);
+    Page page{stamp_of(level.state), {}, cursor.value_or("")};
+    while (page.items.size() < limit && page.scanned < kRightsReadMax) {
+        SANQUAN_TRY_ASSIGN(const auto rights, subjects::keys_in(level.read, own, "right/" + page.next_cursor, limit - page.items.size()));
+        if (rights.empty()) {
+            page.next_cursor.clear();
+            break;
+        }
+        for (const Bytes& key : rights) {
+            page.next_cursor = split_key(key).id;
+            ++page.scanned;
+            const std::string asset = page.next_cursor.substr(0, kAssetCodeBytes);
+            if (auto shown = level.state.view->get(key) ? own_holding(level.state, context, call, asset, viewer) : ShownHolder()) {
+                page.items.push_back(*std::move(shown));
+            }
+        }
+    }
     return holders_answer("holdings", std::move(page));
 }
 

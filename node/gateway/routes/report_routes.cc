@@ -12,6 +12,7 @@
 #include "node/gateway/views/task_answer.h"
 #include "node/gateway/views/visible_journal.h"
 #include "node/reports/reports.h"
+#include "node/reports/subjects/selection.h"
 
 namespace sanquan::node {
 namespace {
@@ -64,14 +65,38 @@ Result<reports::Options> report_options(const Call& call, const ReadView& state)
     return options;
 }
 
+using Subjects = std::optional<SubjectIndex::Level>;
+
+// The index knows the tasks of the present. Those of an earlier day come from a scan.
+Result<Subjects> subjects_for(const RouteContext& context, Report report, bool is_present) {
+    if (!is_present || (report != reports::due && report != reports::waiting)) {
+        return Subjects();
+    }
+    SANQUAN_TRY_ASSIGN(auto level, context.indexes->subjects().open());
+    return Subjects(std::move(level));
+}
+
+Result<journal::Tables> make_tables(Report report, const reports::Source& whole,
+                                    reports::Options options, const Subjects& subjects) {
+    if (!subjects || subjects->state.height != whole.context.height) {
+        return report(whole, options);
+    }
+    if (report == reports::waiting) {
+        options.party = whole.reader.organisation;
+    }
+    SANQUAN_TRY_ASSIGN(const auto source, reports::subjects::narrow(whole, options, subjects->read));
+    return report(source, options);
+}
+
 Result<Answer> show_report(const RouteContext& context, const Call& call, const Viewer& viewer,
                            Report report) {
     const LedgerService& ledger = context.ledger;
     SANQUAN_TRY_ASSIGN(Period period, period_of(ledger, call));
-    const StateSnapshot now = ledger.state();
+    const bool has_end = call.parameter("at") || call.parameter("to") || call.parameter("day");
+    SANQUAN_TRY_ASSIGN(const Subjects subjects, subjects_for(context, report, !has_end || period.to.height == ledger.state().height));
+    const StateSnapshot now = subjects ? subjects->state : ledger.state();
     SANQUAN_TRY_ASSIGN(const auto options, report_options(call, *now.view));
     PastState past{now, [] { return Status(); }};
-    const bool has_end = call.parameter("at") || call.parameter("to") || call.parameter("day");
     if (period.to.height != now.height && has_end) {
         SANQUAN_TRY_ASSIGN(past, ledger.state_at(period.to.height));
     } else if (period.to.height != now.height) {
@@ -86,9 +111,9 @@ Result<Answer> show_report(const RouteContext& context, const Call& call, const 
     const auto scan = [&](ByteView prefix, const reports::RecordVisitor& visit) {
         return scan_records(ledger, context.indexes->history(), past, prefix, visit);
     };
-    auto tables = report({state, scan, contracts::question_context(block), rows, period.from,
+    auto tables = make_tables(report, {state, scan, contracts::question_context(block), rows, period.from,
                           make_reader(now, viewer), &context.indexes->history()},
-                         options);
+options, subjects);
     if (const Status complete = past.complete(); !complete) {
         tables = tl::unexpected(complete.error());
     }
@@ -134,7 +159,7 @@ void add_report_routes(Router& router, const RouteContextPtr& context) {
             return show_report(*context, call, viewer, reports::waiting);
         }
         SANQUAN_TRY_ASSIGN(const auto options, report_options(call, *context->ledger.state().view));
-        return task_answer(context->ledger, context->indexes->history(), call, viewer, options);
+        return task_answer(context->ledger, *context->indexes, call, viewer, options);
     };
     router.add({"GET",
                 "/v1/waiting",

@@ -11,6 +11,7 @@
 #include "node/gateway/views/report_source.h"
 #include "node/gateway/views/table_answer.h"
 #include "node/gateway/views/visible_journal.h"
+#include "node/reports/subjects/selection.h"
 #include "node/reports/tasks.h"
 
 namespace sanquan::node {
@@ -66,11 +67,13 @@ bool asks_for_task_page(const Call& call) {
     return has_any_parameter(call, {"limit", "cursor", "q", "kind", "sector", "late", "order"});
 }
 
-Result<Answer> task_answer(const LedgerService& ledger, const journal::Journal& history,
+Result<Answer> task_answer(const LedgerService& ledger, Indexes& indexes,
                            const Call& call, const Viewer& viewer,
                            const reports::Options& options) {
     SANQUAN_TRY_ASSIGN(const auto query, read_task_query(call));
-    const PastState now{ledger.state(), [] { return Status(); }};
+    SANQUAN_TRY_ASSIGN(const auto level, indexes.subjects().open());
+    const journal::Journal& history = indexes.history();
+    const PastState now{level.state, [] { return Status(); }};
     Period period;
     SANQUAN_TRY_ASSIGN(period.to, load_stamp(ledger, now.state.height));
     SANQUAN_TRY_ASSIGN(period.zone_minutes, zone_of(call));
@@ -80,10 +83,12 @@ Result<Answer> task_answer(const LedgerService& ledger, const journal::Journal& 
         return scan_records(ledger, history, now, prefix, visit);
     };
     const VisibleJournal rows(history, now.state, viewer);
-    SANQUAN_TRY_ASSIGN(auto page,
-                       reports::tasks({state, scan, contracts::question_context(block), rows,
-                                       period.from, make_reader(now.state, viewer)},
-                                      options, query));
+    const contracts::Context context = contracts::question_context(block);
+    const reports::Source whole{state, scan, context, rows, period.from, make_reader(now.state, viewer)};
+    reports::Options own = options;
+    own.party = viewer.organisation;
+    SANQUAN_TRY_ASSIGN(const auto source, reports::subjects::narrow(whole, own, level.read));
+    SANQUAN_TRY_ASSIGN(auto page, reports::tasks(source, own, query));
     return table_answer(
         call, *now.state.view,
         {"waiting", period, std::move(page.tables),

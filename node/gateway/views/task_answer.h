@@ -2,6 +2,7 @@
 #pragma once
 
 #include "node/gateway/views/viewer.h"
+#include "node/index/indexes.h"
 #include "node/reports/journal/journal.h"
 #include "node/reports/reports.h"
 
@@ -10,7 +11,7 @@ namespace sanquan::node {
 bool asks_for_task_page(const Call& call);
 
 // kBadRequest, and kTooLong when the state is larger than one request may read.
-Result<Answer> task_answer(const LedgerService& ledger, const journal::Journal& history,
+Result<Answer> task_answer(const LedgerService& ledger, Indexes& indexes,
                            const Call& call, const Viewer& viewer, const reports::Options& options);
 
 }  // namespace sanquan::node

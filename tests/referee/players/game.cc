@@ -2,6 +2,8 @@
 
 #include <stdexcept>
 
+#include "tests/unit/contracts/inbox_oracle.h"
+
 namespace sanquan::referee::players {
 namespace {
 
@@ -63,6 +65,27 @@ Report Game::judge(Texts* log) const {
 void Game::rehearse(Coverage& coverage) const {
     WorldLedger ledger(rules);
     play_turns(*this, ledger, {.coverage = &coverage});
+}
+
+std::string Game::compare_inboxes(std::set<std::string>& kinds) const {
+    // Time alone makes and ends tasks, so most comparisons take place after a quiet spell.
+    constexpr std::uint64_t kQuietDayMs = 86'400'000;
+    constexpr std::uint64_t kTurnsPerComparison = 4;
+    WorldLedger ledger(rules);
+    Players players(book, ledger, {});
+    contracts::testing::InboxOracle oracle;
+    game::Dice dice(turns.back().seed);
+    std::string difference = players.play({"opening"}) ? "" : "the opening was refused";
+    for (auto turn = turns.begin(); turn != turns.end() && difference.empty(); ++turn) {
+        players.play(*turn);
+        oracle.follow(ledger.written());
+        if (dice.one_in(kTurnsPerComparison)) {
+            const TimeMs time{ledger.now_ms() + (dice.number({0, 0, 0, 2, 13, 27, 350}) * kQuietDayMs)};
+            difference = oracle.difference(ledger.written(), ledger.chain(), ledger.height(), time);
+        }
+    }
+    kinds.insert(oracle.kinds().begin(), oracle.kinds().end());
+    return difference;
 }
 
 void Game::shrink(const std::string& kind) {

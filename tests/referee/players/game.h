@@ -19,6 +19,8 @@ struct Game {
     Report judge(Texts* log = nullptr) const;
     // The same acts without the referee, which is much quicker.
     void rehearse(Coverage& coverage) const;
+    // The first task that the index of subjects gets wrong in this game, or nothing. Notes the kinds of task that it compared.
+    std::string compare_inboxes(std::set<std::string>& kinds) const;
     // Drops every turn that this kind of finding does not need.
     void shrink(const std::string& kind);
 };

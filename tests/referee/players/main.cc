@@ -25,6 +25,7 @@ constexpr std::string_view kUsage = R"(usage: sanquan_referee [OPTION]...
   --expect NAME   succeed as soon as every question or kind that is named so has a finding
   --harm NAME     replay this known harm, or `all`; version 4 must show it, and later ones nothing
   --coverage      succeed as soon as every operation and option has been accepted
+  --inboxes       compare the tasks that the index finds with those of a full scan
   --brief         print no lines of play
   --whole         print every game in full, with its refusals and endings
   --plays FOLDER  read the plays from this folder
@@ -40,6 +41,7 @@ struct Options {
     std::string harm;
     std::string plays = SANQUAN_PLAYS;
     bool counts_coverage = false;
+    bool compares_inboxes = false;
     bool is_brief = false;
     bool is_whole = false;
     bool asks_three_rules = false;
@@ -76,6 +78,8 @@ std::optional<Options> read_options(const Texts& words) {
             options.counts_coverage = true;
         } else if (words[i] == "--three-rules") {
             options.asks_three_rules = true;
+        } else if (words[i] == "--inboxes") {
+            options.compares_inboxes = true;
         } else if (words[i] == "--brief") {
             options.is_brief = true;
         } else if (words[i] == "--whole") {
@@ -168,6 +172,23 @@ bool cover(const Playbook& book, const Options& options) {
     return coverage.missing().empty();
 }
 
+bool compare_inboxes(const Playbook& book, const Options& options) {
+    std::set<std::string> kinds;
+    bool are_same = true;
+    for (std::uint64_t seed = options.first_seed; seed <= options.last_seed; ++seed) {
+        if (const auto odd = begin_game(book, options, seed).compare_inboxes(kinds); !odd.empty()) {
+            std::cout << game::fill("--inboxes --seeds %: %\n", {seed, odd});
+            are_same = false;
+        }
+    }
+    std::cout << game::fill("compared % kinds of task:", {kinds.size()});
+    for (const std::string& kind : kinds) {
+        std::cout << ' ' << kind;
+    }
+    std::cout << '\n';
+    return are_same && !kinds.empty();
+}
+
 bool replay_harms(const Playbook& book, const Options& options) {
     const bool is_harmful = options.rules == kHarmfulRules;
     const bool plays_all = options.harm == "all";
@@ -210,6 +231,9 @@ int run_program(const Texts& words) {
     const Playbook book = load_playbook(options->plays);
     if (!options->harm.empty()) {
         return replay_harms(book, *options) ? 0 : 1;
+    }
+    if (options->compares_inboxes) {
+        return compare_inboxes(book, *options) ? 0 : 1;
     }
     return (options->counts_coverage ? cover : search)(book, *options) ? 0 : 1;
 }

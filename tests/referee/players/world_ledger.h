@@ -27,6 +27,8 @@ class WorldLedger final : public Ledger {
     // Players may read records, as the clients do.
     [[nodiscard]] const ReadView& state() const { return world_.state(); }
     [[nodiscard]] const Chain& chain() const { return world_.chain(); }
+    [[nodiscard]] Height height() const;
+    [[nodiscard]] const Overlay& written() const { return world_.state(); }
     [[nodiscard]] RulesVersion rules() const { return rules_; }
     // From now on, the acts of the endings are written down there.
     void log_endings(std::vector<std::string>* log) { log_ = log; }
@@ -39,7 +41,6 @@ class WorldLedger final : public Ledger {
         std::uint64_t transactions = 0;
     };
 
-    [[nodiscard]] Height height() const;
     [[nodiscard]] Code admit(const Act& act) const;
 
     RulesVersion rules_;

@@ -1,6 +1,6 @@
 file(GLOB words CONFIGURE_DEPENDS *_words.cc)
-add_library(sanquan_contract_world STATIC world.cc)
-target_link_libraries(sanquan_contract_world PUBLIC sanquan_contracts sanquan_sample_genesis)
+add_library(sanquan_contract_world STATIC inbox_oracle.cc world.cc)
+target_link_libraries(sanquan_contract_world PUBLIC sanquan_contracts sanquan_reports sanquan_sample_genesis)
 sanquan_headers(sanquan_contract_world hot)
 # gcc 12 reports an impossible copy inside std::string's operator+ at -O2 (GCC bug 105651).
 if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")

@@ -7,6 +7,7 @@
 #include <sstream>
 
 #include "tests/support/catch.h"
+#include "tests/unit/contracts/inbox_oracle.h"
 #include "tests/support/sample_genesis.h"
 
 namespace sanquan::contracts::testing {
@@ -62,11 +63,18 @@ class Runner {
         }
     }
 
+    void compare_inboxes() {
+        CHECK(inboxes_.difference(world_->state(), world_->chain(), world_->context().height, world_->time()) == "");
+    }
+
     // Whatever happened, every invariant holds over all that it left.
-    void end_story() const {
+    void end_story() {
         if (world_ != nullptr) {
             INFO(path_ << ":" << line_ << ": after [" << title_ << "]");
             CHECK(whole_breach_of(world_->state()) == "");
+            if (std::getenv("SANQUAN_LONG") != nullptr) {
+                compare_inboxes();
+            }
         }
     }
 
@@ -101,6 +109,7 @@ class Runner {
             title_ = text.substr(3);
             world_ = std::make_unique<World>(rules_);
             names_.clear();
+            inboxes_ = {};
         } else if (command == "call") {
             std::string name;
             words >> name;
@@ -223,6 +232,10 @@ class Runner {
         const std::vector<std::string> arguments = rest_of(words);
         REQUIRE(vocabulary_.questions.contains(function));
         CHECK(vocabulary_.questions.at(function)(*world_, arguments) == expected.code);
+        // These stories stop wherever a rare task waits, which random games seldom reach.
+        if (rules_ == kNewestRules && (function == "due" || function == "told" || function == "advice")) {
+            compare_inboxes();
+        }
     }
 
     void operate(const std::string& text) {
@@ -300,6 +313,7 @@ class Runner {
     std::map<std::string, std::string> names_;
     std::set<std::string> seen_;
     std::unique_ptr<World> world_;
+    InboxOracle inboxes_;
 };
 
 }  // namespace
