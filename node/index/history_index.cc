@@ -147,7 +147,11 @@ Status HistoryIndex::follow(Clock::duration time) {
     }
     {
         const std::lock_guard lock(mutex_);
-        SANQUAN_TRY(catch_up(ledger_.state().height, Clock::now() + time));
+        const Clock::time_point end = Clock::now() + time;
+        SANQUAN_TRY(catch_up(ledger_.state().height, end));
+        for (bool has_more = rows_from_ > 1; has_more && Clock::now() < end;) {
+            SANQUAN_TRY_ASSIGN(has_more, recover_interests(ledger_, store_));
+        }
     }
     return pruned_to().value == 0 ? Status() : sweep(Clock::now() + time);
 }
@@ -211,6 +215,12 @@ Status HistoryIndex::check_generation(std::uint64_t generation) const {
 }
 
 Status HistoryIndex::walk(const journal::Filter& filter, const journal::Visitor& visit) const {
+    return walk_selected(nullptr, filter, visit);
+}
+
+Status HistoryIndex::walk_selected(const journal::Selection* selection,
+                                   const journal::Filter& filter,
+                                   const journal::Visitor& visit) const {
     journal::Filter range = filter;
     range.from = std::max(range.from, Height{1});
     range.to = std::min(range.to, ledger_.state().height);
@@ -219,7 +229,7 @@ Status HistoryIndex::walk(const journal::Filter& filter, const journal::Visitor&
     }
     SANQUAN_TRY_ASSIGN(const std::uint64_t generation, reach(range.to));
     SANQUAN_TRY(check_kept(range.from));
-    Status status = walk_index(store_, range, visit);
+    Status status = walk_index(store_, selection, range, visit);
     SANQUAN_TRY(check_generation(generation));
     // ORDER: again, because a sweep may have taken rows away during the walk.
     SANQUAN_TRY(check_kept(range.from));
@@ -251,6 +261,14 @@ Result<std::set<std::string>> HistoryIndex::currencies_of(const std::string& par
     auto currencies = names_under(store_, index_keys::term(index_keys::kAccount, party));
     SANQUAN_TRY(check_generation(generation));
     return currencies;
+}
+
+Result<Interests> HistoryIndex::interests_of(const std::string& party, Height height,
+                                             const IsOwnAsset& is_own) const {
+    SANQUAN_TRY_ASSIGN(const std::uint64_t generation, reach(height));
+    auto interests = load_interests(store_, party, is_own);
+    SANQUAN_TRY(check_generation(generation));
+    return interests;
 }
 
 Result<HistoryPage> HistoryIndex::find(const std::string& subject, const std::string& cursor,

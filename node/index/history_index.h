@@ -17,7 +17,8 @@
 #include "node/index/index_sweep.h"
 #include "node/index/index_writer.h"
 #include "node/ledger_service.h"
-#include "node/reports/journal/journal.h"
+#include "node/index/interests.h"
+#include "node/reports/journal/selection.h"
 
 namespace sanquan::node {
 
@@ -62,6 +63,12 @@ class HistoryIndex final : public journal::Journal {
 
     // Also kTimeout, with the progress, while the index is far behind the filter's end: ask again.
     Status walk(const journal::Filter& filter, const journal::Visitor& visit) const override;
+    // The same for the selected rows alone, unless the selection is null.
+    Status walk_selected(const journal::Selection* selection, const journal::Filter& filter,
+                         const journal::Visitor& visit) const;
+    // As load_interests, in the blocks up to `height` at least; errors as walk().
+    Result<Interests> interests_of(const std::string& party, Height height,
+                                   const IsOwnAsset& is_own) const;
     // As block_at_distance (index_walk.h), for blocks that the ledger has; errors as walk().
     Result<Height> page_end(Height start, Height last, std::uint64_t size) const;
     // The currencies in which the party's balance has moved, in the blocks up to `height` at least; errors as walk().

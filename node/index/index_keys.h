@@ -6,8 +6,10 @@
 //          "j" height(8) -> rows                  for every block from "g" on, so that a gap shows
 //          "n" height(8) -> size(8)               of the ledger up to that block, see index_walk.h
 //          list(1) subject 0x00 height(8) transaction(4) operation(4)   in the narrowest HistoryList only
-//          ("P" party | "A" asset | "K" kind | "R" reference) 0x00 span(8)   blocks that have such a row
-//              "A" -> a bit for each block of the span that has none(2); earlier releases left it empty
+//          ("P" party | "A" asset | "K" kind | "D" deal | "R" reference) 0x00 span(8)   blocks that have such a row
+//              -> a bit for each block of the span that has none(2); "R" leaves it empty
+//          ("o" owner or officer | "y" payee | "u" source) 0x00 asset   see interests.h
+//          "s" -> key of the state                the interests after it are still to be recovered
 //          "b" party 0x00 currency                a balance that has moved
 //          "m" asset                              an asset whose price is or was shared
 #pragma once
@@ -19,18 +21,23 @@
 namespace sanquan::node::index_keys {
 
 // Raise it whenever keys, rows or their derivation change.
-constexpr ByteView kVersion = "7";
+constexpr ByteView kVersion = "8";
 
 constexpr ByteView kChain = "c";
 constexpr ByteView kHeight = "h";
 constexpr ByteView kHistoryFrom = "f";
 constexpr ByteView kRowsFrom = "g";
+constexpr ByteView kRecovered = "s";
 constexpr char kRows = 'j';
 constexpr char kSize = 'n';
 constexpr char kParty = 'P';
 constexpr char kAsset = 'A';
 constexpr char kKind = 'K';
 constexpr char kReference = 'R';
+constexpr char kDeal = 'D';
+constexpr char kOwned = 'o';
+constexpr char kPaying = 'y';
+constexpr char kProduct = 'u';
 constexpr char kAccount = 'b';
 constexpr char kShared = 'm';
 

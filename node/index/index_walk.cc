@@ -2,16 +2,21 @@
 
 #include <algorithm>
 #include <numeric>
-#include <optional>
+#include <vector>
+#include <bit>
 #include <utility>
 
 #include "ledger/state/read_meter.h"
 #include "node/index/index_keys.h"
 #include "node/index/subjects.h"
+#include "node/index/filed_blocks.h"
 #include "node/reports/journal/row_bytes.h"
 
 namespace sanquan::node {
 namespace {
+
+constexpr std::size_t kTermsAlwaysLookedUp = 16;
+constexpr int kBlocksReadUnsureMax = 4;
 
 thread_local const WalkDeadline* walk_deadline = nullptr;
 
@@ -19,56 +24,72 @@ std::uint64_t gap_between(std::uint64_t one, std::uint64_t other) {
     return std::max(one, other) - std::min(one, other);
 }
 
-// Every matching row is filed under one of these terms. None: any block may hold one.
-std::vector<Bytes> terms_for(const journal::Filter& filter) {
-    if (is_subject(filter.asset)) {
-        return {index_keys::term(index_keys::kAsset, filter.asset)};
-    }
-    if (const ByteView start = index_keys::reference_start(filter.reference); is_subject(start)) {
-        return {index_keys::term(index_keys::kReference, start)};
-    }
-    if (is_subject(filter.party)) {
-        return {index_keys::term(index_keys::kParty, filter.party)};
-    }
-    if (filter.code.value_or(Code::kOk) != Code::kOk) {
-        return {index_keys::term(index_keys::kKind, journal::word_of(journal::Kind::kRefusal))};
-    }
+std::vector<Bytes> terms_of_kinds(const std::vector<journal::Kind>& kinds) {
     std::vector<Bytes> terms;
-    terms.reserve(filter.kinds.size());
-    for (const journal::Kind kind : filter.kinds) {
+    terms.reserve(kinds.size());
+    for (const journal::Kind kind : kinds) {
         terms.push_back(index_keys::term(index_keys::kKind, journal::word_of(kind)));
     }
     return terms;
 }
 
-// Up to `limit` keys that continue `prefix` with a number, from `first` on.
-KvRange numbered_range(const Bytes& prefix, std::uint64_t first, std::size_t limit,
-                       bool descending) {
-    if (!descending && first == 0) {
-        return {prefix, {}, limit};
+std::vector<Bytes> terms_of_selection(const journal::Selection& selection) {
+    std::vector<Bytes> terms = terms_of_kinds(selection.kinds);
+    if (is_subject(selection.party)) {
+        terms.push_back(index_keys::term(index_keys::kParty, selection.party));
     }
-    return {prefix, index_keys::with_number(prefix, descending ? first + 1 : first - 1), limit,
-            descending};
+    for (const std::string& asset : selection.assets) {
+        terms.push_back(index_keys::term(index_keys::kAsset, asset));
+    }
+    for (const std::string& deal : selection.deals) {
+        terms.push_back(index_keys::term(index_keys::kDeal, deal));
+    }
+    return terms;
 }
 
-// The nearest span, from `span` on, that has one of the terms.
-Result<std::optional<std::uint64_t>> next_span(const IndexStore& store,
-                                               const std::vector<Bytes>& terms, std::uint64_t span,
-                                               bool descending) {
-    if (terms.empty()) {
-        return span;
+// The block of a wanted row is in each of these. The one that is likely to be shortest comes first.
+std::vector<FiledBlocks> lists_for(const IndexStore& store, const SpanRange& range,
+                                   const journal::Selection* selection,
+                                   const journal::Filter& filter) {
+    std::vector<FiledBlocks> lists;
+    const auto add = [&](char list, ByteView name) {
+        if (is_subject(name)) {
+            lists.emplace_back(store, range, std::vector{index_keys::term(list, name)});
+        }
+    };
+    add(index_keys::kAsset, filter.asset);
+    add(index_keys::kReference, index_keys::reference_start(filter.reference));
+    add(index_keys::kParty, filter.party);
+    if (selection != nullptr) {
+        lists.emplace_back(store, range, terms_of_selection(*selection));
     }
-    std::optional<std::uint64_t> nearest;
-    for (auto term = terms.begin(); term != terms.end() && nearest != span; ++term) {
-        SANQUAN_TRY_ASSIGN(const auto found,
-                           store.scan(numbered_range(*term, span, 1, descending)));
-        for (const auto& [key, value] : found) {
-            const std::uint64_t filed = index_keys::number_in(ByteView(key).substr(term->size()));
-            nearest = descending ? std::max(filed, nearest.value_or(0))
-                                 : std::min(filed, nearest.value_or(filed));
+    if (filter.code.value_or(Code::kOk) != Code::kOk) {
+        add(index_keys::kKind, journal::word_of(journal::Kind::kRefusal));
+    } else if (!filter.kinds.empty()) {
+        lists.emplace_back(store, range, terms_of_kinds(filter.kinds));
+    }
+    return lists;
+}
+
+// The nearest span from `step` on that all lists share, with the blocks that they share.
+Result<FiledSpan> next_span(std::vector<FiledBlocks>& lists, std::uint64_t step) {
+    FiledSpan shared{step, UINT16_MAX};
+    for (std::size_t i = 0; i < lists.size() && shared.blocks != 0;) {
+        // Reading a few blocks in vain is cheaper than looking up many terms.
+        if (i > 0 && lists[i].terms() > kTermsAlwaysLookedUp && std::popcount(shared.blocks) <= kBlocksReadUnsureMax) {
+            ++i;
+            continue;
+        }
+        SANQUAN_TRY_ASSIGN(const FiledSpan found, lists[i].next(shared.step));
+        if (found.step > shared.step) {
+            shared = found;
+            i = 0;
+        } else {
+            shared.blocks &= found.blocks;
+            ++i;
         }
     }
-    return nearest;
+    return shared;
 }
 
 Result<bool> walk_blocks(const IndexStore& store, std::uint64_t low, std::uint64_t high,
@@ -93,22 +114,30 @@ Result<bool> walk_blocks(const IndexStore& store, std::uint64_t low, std::uint64
     return true;
 }
 
-// As walk_blocks within one span, but without the blocks that lack the filter's asset.
-Result<bool> walk_span(const IndexStore& store, std::uint64_t low, std::uint64_t high,
+// As walk_blocks, for the marked blocks of one span. Neighbours are read together, but few at first: a page may end soon.
+Result<bool> walk_span(const IndexStore& store, std::uint64_t span, std::uint16_t blocks,
                        const journal::Filter& filter, const journal::Visitor& visit) {
     using index_keys::kSpanBlocks;
-    if (!is_subject(filter.asset)) {
-        return walk_blocks(store, low, high, filter, visit);
-    }
-    const Bytes term = index_keys::term(index_keys::kAsset, filter.asset);
-    SANQUAN_TRY_ASSIGN(const Bytes lacking,
-                       store.get(index_keys::with_number(term, low / kSpanBlocks)));
+    const auto height_at = [&](std::uint64_t i) {
+        return (span * kSpanBlocks) + (filter.descending ? kSpanBlocks - 1 - i : i);
+    };
+    const auto is_wanted = [&](std::uint64_t i) {
+        const Height height{height_at(i)};
+        return i < kSpanBlocks && height >= filter.from && height <= filter.to &&
+               (std::uint32_t{blocks} >> (height.value % kSpanBlocks) & 1U) != 0;
+    };
     bool goes_on = true;
-    for (std::uint64_t i = 0; goes_on && i <= high - low; ++i) {
-        const std::uint64_t height = filter.descending ? high - i : low + i;
-        if ((index_keys::number_in(lacking) >> (height % kSpanBlocks) & 1U) == 0) {
-            SANQUAN_TRY_ASSIGN(goes_on, walk_blocks(store, height, height, filter, visit));
+    for (std::uint64_t i = 0, most = 1; goes_on && i < kSpanBlocks; ++i) {
+        if (!is_wanted(i)) {
+            continue;
         }
+        const std::uint64_t first = height_at(i);
+        for (std::uint64_t count = 1; count < most && is_wanted(i + 1); ++count) {
+            ++i;
+        }
+        most *= 2;
+        SANQUAN_TRY_ASSIGN(goes_on, walk_blocks(store, std::min(first, height_at(i)),
+                                                std::max(first, height_at(i)), filter, visit));
     }
     return goes_on;
 }
@@ -157,35 +186,32 @@ Result<Height> block_at_distance(const IndexStore& store, Height start, Height l
     return last;
 }
 
-Status walk_index(const IndexStore& store, const journal::Filter& filter,
-                  const journal::Visitor& visit) {
-    using index_keys::kSpanBlocks;
-    std::uint64_t from = filter.from.value;
-    std::uint64_t to = filter.to.value;
-    if (filter.after && filter.descending) {
-        to = std::min(to, filter.after->height.value);
-    } else if (filter.after) {
-        from = std::max(from, filter.after->height.value);
+Status walk_index(const IndexStore& store, const journal::Selection* selection,
+                  const journal::Filter& filter, const journal::Visitor& visit) {
+    journal::Filter rest = filter;
+    if (rest.after && rest.descending) {
+        rest.to = std::min(rest.to, rest.after->height);
+    } else if (rest.after) {
+        rest.from = std::max(rest.from, rest.after->height);
     }
-    const std::vector<Bytes> terms = terms_for(filter);
-    for (bool goes_on = true; goes_on && from <= to;) {
+    if (rest.from > rest.to) {
+        return {};
+    }
+    const std::uint64_t low = rest.from.value / index_keys::kSpanBlocks;
+    const std::uint64_t high = rest.to.value / index_keys::kSpanBlocks;
+    const SpanRange range{rest.descending ? high : low, high - low + 1, rest.descending};
+    std::vector<FiledBlocks> lists = lists_for(store, range, selection, rest);
+    const journal::Visitor visit_selected = [&](const journal::Row& row) {
+        return (selection != nullptr && !selection->selects(row)) || visit(row);
+    };
+    bool goes_on = true;
+    for (FiledSpan span; goes_on && span.step < range.count; ++span.step) {
         if (walk_deadline != nullptr) {
             SANQUAN_TRY(walk_deadline->check());
         }
-        SANQUAN_TRY_ASSIGN(const auto span,
-                           next_span(store, terms, (filter.descending ? to : from) / kSpanBlocks,
-                                     filter.descending));
-        const std::uint64_t low = std::max(from, span.value_or(0) * kSpanBlocks);
-        const std::uint64_t high = std::min(to, (span.value_or(0) + 1) * kSpanBlocks - 1);
-        if (!span || low > high) {
-            break;
-        }
-        SANQUAN_TRY_ASSIGN(goes_on, walk_span(store, low, high, filter, visit));
-        if (filter.descending) {
-            to = low - 1;
-        } else {
-            from = high + 1;
-        }
+        SANQUAN_TRY_ASSIGN(span, next_span(lists, span.step));
+        SANQUAN_TRY_ASSIGN(goes_on, walk_span(store, range.span_at(span.step), span.blocks, rest,
+                                              visit_selected));
     }
     return {};
 }

@@ -1,4 +1,4 @@
-// Walks the rows in the history index, and skips the spans of blocks that have none for the filter. Any thread.
+// Walks the rows in the history index, and skips the blocks that have none for the filter. Any thread.
 #pragma once
 
 #include <chrono>
@@ -6,7 +6,7 @@
 #include <stop_token>
 
 #include "node/index/index_store.h"
-#include "node/reports/journal/journal.h"
+#include "node/reports/journal/selection.h"
 
 namespace sanquan::node {
 
@@ -25,8 +25,8 @@ class WalkDeadline {
     std::chrono::steady_clock::time_point end_;
 };
 
-// The store must cover the filter's heights; kCorrupt if a block is missing or damaged.
-Status walk_index(const IndexStore& store, const journal::Filter& filter,
+// The store must cover the filter's heights; kCorrupt if a block is missing or damaged. A null selection takes every row.
+Status walk_index(const IndexStore& store, const journal::Selection* selection, const journal::Filter& filter,
                   const journal::Visitor& visit);
 
 // The size of the ledger up to `height`: the number of results in its receipts, where an empty block counts as one. An

@@ -7,9 +7,8 @@
 #include "ledger/state/read_cache.h"
 #include "node/index/history_index.h"
 #include "node/index/index_keys.h"
+#include "node/index/interests.h"
 #include "node/index/subjects.h"
-#include "node/reports/journal/row_bytes.h"
-#include "node/reports/journal/row_table.h"
 
 namespace sanquan::node {
 namespace {
@@ -121,14 +120,17 @@ Status IndexWriter::add_block(KvBatch& batch) {
     const Status block = parse_final_block(ledger_, extent_.to, block_);
     extent_.size += std::max<std::uint64_t>(1, block ? public_size(block_) : 0);
     batch.put(index_keys::size(extent_.to.value), index_keys::with_number({}, extent_.size));
+    const StateSnapshot now = ledger_.state();
+    const ReadCache state(*now.view);
     if (block) {
-        add_history(ReadCache(*ledger_.state().view), block_, batch);
+        add_history(state, block_, batch);
     } else {
         extent_.history_from = extent_.to.next();
     }
     if (!block || !parent) {
         const Error& error = block ? parent.error() : block.error();
         extent_.rows_from = extent_.to.next();
+        begin_recovering_interests(batch);
         return error.code == Code::kHistoryPruned ? Status() : tl::unexpected(error);
     }
     const auto may_be_shared = [&](const std::string& asset) {
@@ -137,7 +139,13 @@ Status IndexWriter::add_block(KvBatch& batch) {
     const auto trace = ledger_.take_trace(extent_.to);
     SANQUAN_TRY_ASSIGN(const auto rows, journal::derive_rows(ledger_.chain(), block_, **parent,
                                                              may_be_shared, trace.get()));
-    add_rows(rows, batch);
+    filer_.add(extent_.to, rows, state, batch);
+    for (const journal::Row& row : rows) {
+        if (journal::registers_shared_asset(row)) {
+            shared_assets_.insert(row.asset);
+            batch.put(index_keys::kShared + row.asset, "");
+        }
+    }
     return {};
 }
 
@@ -146,82 +154,9 @@ void IndexWriter::begin_at(Height first, KvBatch& batch) {
     // A block's rows need the state before it.
     extent_.rows_from = std::max(extent_.rows_from, first.next());
     if (extent_.to.next() < first) {
+        begin_recovering_interests(batch);
         extent_.to = Height{first.value - 1};
         batch.put(index_keys::size(extent_.to.value), index_keys::with_number({}, extent_.size));
-    }
-}
-
-void IndexWriter::file_asset(const std::string& asset, KvBatch& batch) {
-    using index_keys::kSpanBlocks;
-    if (!is_subject(asset)) {
-        return;
-    }
-    const std::uint64_t span = extent_.to.value / kSpanBlocks;
-    if (std::exchange(assets_span_, span) != span) {
-        assets_ = {};
-        blocks_without_.clear();
-    }
-    const std::uint32_t number = assets_.add(asset);
-    if (number == blocks_without_.size()) {
-        // This writer does not know what the span's blocks held before it began.
-        blocks_without_.push_back(span == resumed_after_.value / kSpanBlocks ? 0 : ~0U);
-    } else if ((blocks_without_[number] >> (extent_.to.value % kSpanBlocks) & 1U) == 0) {
-        return;
-    }
-    blocks_without_[number] &= ~(1U << (extent_.to.value % kSpanBlocks));
-    batch.put(index_keys::with_number(index_keys::term(index_keys::kAsset, asset), span),
-              index_keys::with_number({}, blocks_without_[number], 2));
-}
-
-void IndexWriter::add_rows(const std::vector<journal::Row>& rows, KvBatch& batch) {
-    const std::uint64_t height = extent_.to.value;
-    batch.put(index_keys::rows(height), journal::encode_rows(rows));
-    if (height % index_keys::kSpanBlocks == 0) {
-        filed_ = {};
-    }
-    const Bytes span = index_keys::with_number({}, height / index_keys::kSpanBlocks);
-    Bytes key;  // reused, because most keys are filed already
-    const auto file = [&](char list, std::string_view name, const Bytes& rest) {
-        if (is_subject(name)) {
-            key.clear();
-            index_keys::append_term(key, list, name).append(rest);
-            if (const std::size_t known = filed_.size(); filed_.add(key) == known) {
-                batch.put(key, "");
-            }
-        }
-    };
-    const journal::Row* previous = nullptr;
-    for (const journal::Row& row : rows) {
-        const journal::Row* before = std::exchange(previous, &row);
-        if (before == nullptr || before->kind != row.kind || before->sender != row.sender) {
-            file(index_keys::kKind, journal::word_of(row.kind), span);
-            file(index_keys::kParty, row.sender, span);
-        }
-        file_asset(row.asset, batch);
-        file(index_keys::kReference, index_keys::reference_start(row.reference), span);
-        for (const std::string& source : row.sources) {
-            file_asset(source, batch);
-        }
-        for (const std::string* party : {&row.seller, &row.buyer}) {
-            file(index_keys::kParty, *party, span);
-        }
-        for (const std::string& party : row.others) {
-            file(index_keys::kParty, party, span);
-        }
-        for (const journal::Movement& movement : row.movements) {
-            if (!row.names(movement.party)) {
-                file(index_keys::kParty, movement.party, span);
-            }
-            file(index_keys::kAccount, movement.party, row.currency);
-        }
-        // A refund out of a deposit moves no balance of its seller, who may never have had one.
-        if (journal::is_sellers_refund(row)) {
-            file(index_keys::kAccount, row.seller, row.currency);
-        }
-        if (journal::registers_shared_asset(row)) {
-            shared_assets_.insert(row.asset);
-            batch.put(index_keys::kShared + row.asset, "");
-        }
     }
 }
 

@@ -4,11 +4,10 @@
 #include <set>
 #include <string>
 #include <utility>
-#include <vector>
 
-#include "ledger/state/key_numbers.h"
 #include "ledger/store/kv_store.h"
 #include "node/ledger_service.h"
+#include "node/index/row_filer.h"
 #include "node/reports/journal/derive.h"
 
 namespace sanquan::node {
@@ -28,7 +27,7 @@ class IndexWriter {
         : ledger_(ledger),
           replay_(ledger.replay()),
           extent_(extent),
-          resumed_after_(extent.to),
+          filer_(extent.to),
           shared_assets_(std::move(shared_assets)) {}
 
     // Adds the block after extent().to. After an error, the batch and the writer must be dropped.
@@ -38,19 +37,12 @@ class IndexWriter {
     [[nodiscard]] const IndexExtent& extent() const { return extent_; }
 
   private:
-    void add_rows(const std::vector<journal::Row>& rows, KvBatch& batch);
-    void file_asset(const std::string& asset, KvBatch& batch);
-
     const LedgerService& ledger_;
     StateReplay replay_;
     IndexExtent extent_;
-    Height resumed_after_;
+    RowFiler filer_;
     std::set<std::string> shared_assets_;
     journal::FinalBlock block_;  // the last one
-    KeyNumbers filed_;           // keys that the present span has written
-    std::uint64_t assets_span_ = 0;
-    KeyNumbers assets_;                          // that this span has filed
-    std::vector<std::uint32_t> blocks_without_;  // for each of them
 };
 
 }  // namespace sanquan::node

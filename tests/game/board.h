@@ -100,6 +100,7 @@ class Board {
     // Whether hostile players alone sign the move.
     [[nodiscard]] bool is_hostile(const Move& move) const;
     [[nodiscard]] const Setup& setup() const { return setup_; }
+    [[nodiscard]] const Overlay& state() const { return world_.state(); }
     [[nodiscard]] const Chain& chain() const { return world_.chain(); }
     [[nodiscard]] std::uint64_t now_ms() const { return now_ms_; }
     // Grows with each accepted operation, so it can serve as a reference.

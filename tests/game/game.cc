@@ -141,6 +141,7 @@ Game play_game(const Terms& terms, std::uint64_t seed, Tally& tally) {
     }
     tally.blocks += kBlocksPerGame;
     tally.operations_tried += board.operations_tried();
+    game.line = std::move(line);
     return game;
 }
 

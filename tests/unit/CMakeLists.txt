@@ -2,7 +2,7 @@
 sanquan_test_program(ledger_test DEPENDS sanquan_client sanquan_consensus sanquan_contract_script sanquan_display sanquan_fact_money sanquan_game_play
                                          sanquan_json_format sanquan_sealing sanquan_vectors sanquan_virtual_disk sanquan_voucher
                                          OpenSSL::Crypto PkgConfig::CRYPTOPP PkgConfig::P11KIT ${CMAKE_DL_LIBS})
-sanquan_test_program(node_test DEPENDS sanquan_cli sanquan_contract_script sanquan_gateway sanquan_test_network sanquan_virtual_disk OpenSSL::SSL)
+sanquan_test_program(node_test DEPENDS sanquan_cli sanquan_contract_script sanquan_game_play sanquan_gateway sanquan_test_network sanquan_virtual_disk OpenSSL::SSL)
 sanquan_test_program(client_test DEPENDS sanquan_bank sanquan_books sanquan_cli sanquan_contract_script sanquan_gateway sanquan_http sanquan_import
                                          sanquan_node sanquan_seller sanquan_trade CLI11::CLI11 PkgConfig::SPREADSHEETS ZLIB::ZLIB)
 sanquan_link_like_node(ledger_test)

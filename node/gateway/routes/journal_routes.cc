@@ -9,6 +9,7 @@
 #include "node/gateway/views/listing.h"
 #include "node/gateway/views/referenced_journal.h"
 #include "node/gateway/views/team_view.h"
+#include "node/gateway/views/reader_rows.h"
 #include "node/gateway/views/visible_journal.h"
 
 namespace sanquan::node {
@@ -39,7 +40,9 @@ Result<Sheet> load_page_with_keys(const RouteContext& context, const journal::Jo
 
 Result<Answer> show_journal(const RouteContext& context, const Call& call, const Viewer& viewer) {
     HistoryIndex& index = context.indexes->history();
-    const VisibleJournal rows(index, context.ledger.state(), viewer,
+    const StateSnapshot now = context.ledger.state();
+    const ReaderRows own(context.ledger, index, now, viewer);
+    const VisibleJournal rows(own, now, viewer,
                               VisibleJournal::Reading::kOnePage);
     const ReferencedJournal searched(rows, index);
     return journal_answer(context, call, rows,

@@ -11,6 +11,7 @@
 #include "node/gateway/views/table_answer.h"
 #include "node/gateway/views/task_answer.h"
 #include "node/gateway/views/visible_journal.h"
+#include "node/gateway/views/reader_rows.h"
 #include "node/reports/reports.h"
 #include "node/reports/subjects/selection.h"
 
@@ -107,12 +108,13 @@ Result<Answer> show_report(const RouteContext& context, const Call& call, const 
     const ReadCache state(*past.state.view);
     const auto block =
         contracts::block_on(state, ledger.chain(), past.state.height, past.state.time);
-    const VisibleJournal rows(context.indexes->history(), now, viewer);
+    const ReaderRows own(ledger, context.indexes->history(), now, viewer);
+    const VisibleJournal rows(own, now, viewer);
     const auto scan = [&](ByteView prefix, const reports::RecordVisitor& visit) {
         return scan_records(ledger, context.indexes->history(), past, prefix, visit);
     };
     auto tables = make_tables(report, {state, scan, contracts::question_context(block), rows, period.from,
-                          make_reader(now, viewer), &context.indexes->history()},
+                          make_reader(now, viewer), &own},
 options, subjects);
     if (const Status complete = past.complete(); !complete) {
         tables = tl::unexpected(complete.error());

@@ -2,6 +2,8 @@
 
 #include <algorithm>
 #include <map>
+#include <optional>
+#include <span>
 #include <utility>
 
 #include "contracts/invoices/months.h"
@@ -16,27 +18,77 @@
 #include "node/gateway/views/split_at.h"
 #include "node/index/state_range.h"
 #include "node/reports/books/books.h"
+#include "node/reports/books/invoice_tables.h"
 #include "node/reports/books/line.h"
 
 namespace sanquan::node {
 namespace {
 
-// BOUND: some tens of megabytes. Every page walks the whole period, so pages are large.
+// BOUND: some tens of megabytes.
 constexpr std::size_t kBooksPageRowsMax = 20'000;
 constexpr std::uint32_t kBooksMonthsMax = 24;
 
-// grammar: cursor = last height "_" time of the first page "_" first row
+constexpr std::size_t kRowCursorParts = 3;
+constexpr std::size_t kStatementCursorParts = 12;
+constexpr std::string_view kAfterClosing = "closed";
+constexpr std::string_view kBeforeOpening = "opening";
+
+// grammar: cursor = last height "_" time of the first page "_" first row [ "_" ( place | "closed" ) ]
+//          place = currency "_" ( row id | "opening" ) "_" debits "_" credits 5( "_" figure )
 struct BooksRequest {
+    Book book = Book::kStatement;
     Period period;
     accounting::InvoiceQuery query;
     accounting::Page page;
-
-    [[nodiscard]] std::string next_cursor() const {
-        return std::to_string(period.to.height.value) + '_' +
-               std::to_string(query.recorded_until.value) + '_' +
-               std::to_string(page.first + page.size);
-    }
+    std::set<std::string> currencies;
+    // Where the statement goes on, unless it has ended.
+    std::optional<accounting::StatementCursor> place = accounting::StatementCursor();
+    std::size_t skipped = 0;  // rows after that; the cursors of earlier releases have no place
 };
+
+std::string statement_place_text(const accounting::StatementCursor& place) {
+    std::string text = place.currency + '_' +
+                       (place.after ? id_of(*place.after) : std::string(kBeforeOpening)) + '_' +
+                       place.debits.to_string() + '_' + place.credits.to_string();
+    const accounting::Figures& sums = place.figures;
+    for (const accounting::Sum sum : {sums.gross, sums.fee, sums.tax, sums.shares, sums.cost}) {
+        text.append("_").append(accounting::sum_cell(sum).text);
+    }
+    return text;
+}
+
+Result<accounting::StatementCursor> read_statement_place(std::span<const std::string> parts) {
+    constexpr std::size_t kFigureDigitsMax = 37;  // BOUND: sums of these cannot overflow
+    const auto after = journal::parse_place(parts[1]);
+    const auto debits = Amount::parse(parts[2]);
+    const auto credits = Amount::parse(parts[3]);
+    if ((!after && parts[1] != kBeforeOpening) || !debits || !credits) {
+        return tl::unexpected(bad_cursor());
+    }
+    accounting::Figures sums;
+    std::size_t next = 4;
+    for (accounting::Sum* sum : {&sums.gross, &sums.fee, &sums.tax, &sums.shares, &sums.cost}) {
+        const std::string& part = parts[next++];
+        const bool is_negative = part.starts_with('-');
+        const auto size = Amount::parse(part.substr(is_negative ? 1 : 0));
+        if (!size || part.size() > kFigureDigitsMax) {
+            return tl::unexpected(bad_cursor());
+        }
+        *sum = is_negative ? -accounting::sum_of(*size) : accounting::sum_of(*size);
+    }
+    return accounting::StatementCursor{parts[0], after, *debits, *credits, sums};
+}
+
+std::string next_books_cursor(const BooksRequest& request) {
+    std::string cursor = std::to_string(request.period.to.height.value) + '_' +
+                         std::to_string(request.query.recorded_until.value) + '_' +
+                         std::to_string(request.page.first + request.page.size);
+    if (request.book != Book::kInvoices) {
+        cursor += '_';
+        cursor += request.place ? statement_place_text(*request.place) : std::string(kAfterClosing);
+    }
+    return cursor;
+}
 
 Status read_books_page(Call& call, BooksRequest& request) {
     const auto limit = call.parameter("limit");
@@ -45,11 +97,20 @@ Status read_books_page(Call& call, BooksRequest& request) {
     if (request.page.size == 0) {
         return fail(Code::kBadRequest, "limit must be a positive number");
     }
-    const auto cursor = split_at(call.parameter("cursor").value_or(""), '_');
+    auto cursor = split_at(call.parameter("cursor").value_or(""), '_');
     if (cursor.empty()) {
         return {};
     }
-    if (cursor.size() != 3 || !std::ranges::all_of(cursor, [](const std::string& part) {
+    const bool has_place = cursor.size() > kRowCursorParts;
+    if (cursor.size() == kStatementCursorParts) {
+        SANQUAN_TRY_ASSIGN(request.place,
+                           read_statement_place(std::span(cursor).subspan(kRowCursorParts)));
+        cursor.resize(kRowCursorParts);
+    } else if (cursor.back() == kAfterClosing) {
+        request.place.reset();
+        cursor.pop_back();
+    }
+    if (cursor.size() != kRowCursorParts || !std::ranges::all_of(cursor, [](const std::string& part) {
             return parse_whole<std::uint64_t>(part).has_value();
         })) {
         return tl::unexpected(bad_cursor());
@@ -57,6 +118,7 @@ Status read_books_page(Call& call, BooksRequest& request) {
     call.query["at"] = cursor[0];
     request.query.recorded_until.value = *parse_whole<std::uint64_t>(cursor[1]);
     request.page.first = *parse_whole<std::size_t>(cursor[2]);
+    request.skipped = has_place ? 0 : request.page.first;
     return {};
 }
 
@@ -84,6 +146,7 @@ Status read_books_months(Call& call, accounting::InvoiceQuery& query) {
 
 Result<BooksRequest> read_books_request(const LedgerService& ledger, Call call, Book book) {
     BooksRequest request;
+    request.book = book;
     request.query.recorded_until = ledger.state().time;
     request.query.currency = call.parameter("currency").value_or("");
     if (const auto vat = call.parameter("vat")) {
@@ -123,21 +186,50 @@ Result<accounting::Span> load_books_span(const LedgerService& ledger, const Peri
     return span;
 }
 
-Result<journal::Tables> make_book(const LedgerService& ledger, const accounting::Source& source,
-                                  const std::set<std::string>& currencies, Book book,
-                                  BooksRequest& request) {
+// Moves the request's place to the end of the page.
+Result<journal::Table> load_statement_rows(BooksSource& rows, const accounting::Source& source,
+                                           const accounting::Span& span, BooksRequest& request) {
+    const auto walk = [&](const journal::Filter& filter, const accounting::RowTaker& take) {
+        return rows.walk(filter, take);
+    };
+    while (true) {
+        const std::size_t skipped = request.place ? std::min(request.skipped, kBooksPageRowsMax) : 0;
+        SANQUAN_TRY_ASSIGN(auto page,
+                           accounting::statement_page(source, walk, span, request.place,
+                                                      skipped > 0 ? skipped : request.page.size));
+        request.place = page.next;
+        request.skipped -= skipped;
+        if (skipped == 0) {
+            request.page.has_more = page.next.has_value();
+            return std::move(page.table);
+        }
+    }
+}
+
+// It sets `matched` if the book needs that and it is null.
+Result<journal::Tables> make_book(const LedgerService& ledger, BooksSource& rows,
+                                  BooksRequest& request, accounting::MatchedPtr& matched) {
+    const accounting::Source source = rows.between(request.period.from, request.period.to.height);
     const accounting::InvoiceQuery& query = request.query;
-    if (book == Book::kInvoices) {
-        return accounting::invoices(source, query, request.page);
+    if (request.book == Book::kInvoices) {
+        if (!matched) {
+            SANQUAN_TRY_ASSIGN(matched, accounting::match_invoices(source, query));
+        }
+        return accounting::invoice_tables(source, matched->invoicing, request.page);
     }
     SANQUAN_TRY_ASSIGN(accounting::Span span,
-                       load_books_span(ledger, request.period, source.party, currencies));
-    span.shows_unused = !query.currency.empty() || book == Book::kMonth;
-    if (book == Book::kStatement) {
-        return accounting::statement(source, span, request.page);
+                       load_books_span(ledger, request.period, source.party, request.currencies));
+    span.shows_unused = !query.currency.empty() || request.book == Book::kMonth;
+    journal::Tables tables(1);
+    SANQUAN_TRY_ASSIGN(tables[0], load_statement_rows(rows, source, span, request));
+    if (request.book == Book::kStatement) {
+        return tables;
     }
-    span.is_closed = contracts::month_at(query.recorded_until) > query.months.back();
-    return accounting::month(source, span, query, request.page);
+    if (!matched) {
+        span.is_closed = contracts::month_at(query.recorded_until) > query.months.back();
+        SANQUAN_TRY_ASSIGN(matched, accounting::match_month(source, span, query));
+    }
+    return accounting::month(source, *matched, std::move(tables[0]), request.page);
 }
 
 Result<Sheet> books_sheet(const Call& call, const BooksRequest& request, journal::Tables tables) {
@@ -156,7 +248,18 @@ Result<Sheet> books_sheet(const Call& call, const BooksRequest& request, journal
             "these tables have several pages; ask for JSON, or for one of them with table=");
     }
     return Sheet{call.path.substr(call.path.rfind('/') + 1), request.period, std::move(tables),
-                 has_more ? request.next_cursor() : ""};
+                 has_more ? next_books_cursor(request) : ""};
+}
+
+// SECURITY: the key names the reader, because the items hold only what that reader may see.
+std::string kept_books_key(const Call& call, const Viewer& viewer, const BooksRequest& request) {
+    std::string key = viewer.organisation + (viewer.sees_everything ? "+" : "") + call.path + ' ' +
+                      std::to_string(request.period.to.height.value) + ' ' +
+                      std::to_string(request.query.recorded_until.value);
+    for (const char* name : {"party", "month", "months", "currency", "vat", "as_issued"}) {
+        key.append(" ").append(call.parameter(name).value_or(""));
+    }
+    return key;
 }
 
 }  // namespace
@@ -172,18 +275,20 @@ Result<std::string> party_of_books(const Call& call, const Viewer& viewer) {
     return party;
 }
 
-Result<Answer> books_answer(const LedgerService& ledger, HistoryIndex& index, const Call& call,
+Result<Answer> books_answer(const LedgerService& ledger, HistoryIndex& index, KeptBooks& kept, const Call& call,
                             const Viewer& viewer, Book book) {
     SANQUAN_TRY_ASSIGN(const std::string party, party_of_books(call, viewer));
     SANQUAN_TRY_ASSIGN(BooksRequest request, read_books_request(ledger, call, book));
-    SANQUAN_TRY_ASSIGN(const auto currencies, statement_currencies(ledger, index, call, party));
+    SANQUAN_TRY_ASSIGN(request.currencies, statement_currencies(ledger, index, call, party));
     const StateSnapshot now = ledger.state();
     BooksSource source(ledger, index, now, viewer, party);
-    SANQUAN_TRY_ASSIGN(
-        auto tables,
-        make_book(ledger, source.between(request.period.from, request.period.to.height), currencies,
-                  book, request));
+    const std::string key = kept_books_key(call, viewer, request);
+    accounting::MatchedPtr matched = request.page.first > 0 ? kept.take(key) : nullptr;
+    SANQUAN_TRY_ASSIGN(auto tables, make_book(ledger, source, request, matched));
     SANQUAN_TRY_ASSIGN(const Sheet sheet, books_sheet(call, request, std::move(tables)));
+    if (matched && !sheet.next_cursor.empty()) {
+        kept.keep(key, std::move(matched));
+    }
     Answer answer = table_answer(call, *now.view, sheet);
     answer.work = source.work();
     return answer;

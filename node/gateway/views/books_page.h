@@ -5,6 +5,7 @@
 #include <string>
 
 #include "node/gateway/views/books_source.h"
+#include "node/gateway/views/kept_books.h"
 #include "node/gateway/views/table_answer.h"
 
 namespace sanquan::node {
@@ -15,7 +16,7 @@ enum class Book : std::uint8_t { kStatement, kInvoices, kMonth };
 Result<std::string> party_of_books(const Call& call, const Viewer& viewer);
 
 // kBadRequest, and the errors of party_of_books, period_of and node/reports/books/books.h.
-Result<Answer> books_answer(const LedgerService& ledger, HistoryIndex& index, const Call& call,
+Result<Answer> books_answer(const LedgerService& ledger, HistoryIndex& index, KeptBooks& kept, const Call& call,
                             const Viewer& viewer, Book book);
 
 // Appends the columns of the books to a page of the plain statement.

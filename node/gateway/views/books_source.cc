@@ -6,6 +6,7 @@
 #include "ledger/codec/state_market.pb.h"
 #include "ledger/codec/state_party.pb.h"
 #include "ledger/model/state_keys.h"
+#include "node/reports/journal/row_table.h"
 #include "node/gateway/views/report_source.h"
 
 namespace sanquan::node {
@@ -27,18 +28,26 @@ Status BooksSource::Tap::walk(const journal::Filter& filter, const journal::Visi
     });
 }
 
+Status BooksSource::walk(const journal::Filter& filter, const accounting::RowTaker& take) {
+    Result<bool> goes_on = true;
+    SANQUAN_TRY(visible_.walk(filter, [&](const journal::Row& shown) {
+        note_reference(shown);
+        goes_on = take(shown, *tap_.whole);
+        return goes_on && *goes_on;
+    }));
+    SANQUAN_TRY(goes_on);
+    return {};
+}
+
 accounting::Source BooksSource::between(Height from, Height to) {
-    const auto walk = [this, from, to](const accounting::RowVisitor& visit) -> Status {
-        const journal::Filter filter{.from = from, .to = to, .party = party_};
-        Status visited;
-        SANQUAN_TRY(visible_.walk(filter, [&](const journal::Row& shown) {
-            note_reference(shown);
-            visited = visit(shown, *tap_.whole);
-            return visited.has_value();
-        }));
-        return visited;
+    const auto walk_period = [this, from, to](const accounting::RowVisitor& visit) {
+        return walk({from, to, journal::kinds_with_money(), party_},
+                    [&](const journal::Row& shown, const journal::Row& whole) -> Result<bool> {
+                        SANQUAN_TRY(visit(shown, whole));
+                        return true;
+                    });
     };
-    return {state_, party_, walk,
+    return {state_, party_, walk_period,
             [this](ByteView prefix, const reports::RecordVisitor& visit) {
                 return scan(prefix, visit);
             },

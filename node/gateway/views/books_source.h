@@ -8,7 +8,7 @@
 #include "node/gateway/views/period.h"
 #include "node/gateway/views/visible_journal.h"
 #include "node/index/history_index.h"
-#include "node/reports/books/source.h"
+#include "node/reports/books/statement_page.h"
 
 namespace sanquan::node {
 
@@ -20,6 +20,8 @@ class BooksSource {
 
     // Valid as long as this object.
     accounting::Source between(Height from, Height to);
+    // As accounting::RowWalk.
+    Status walk(const journal::Filter& filter, const accounting::RowTaker& take);
     [[nodiscard]] double work() const { return visible_.work(); }
 
   private:

@@ -13,7 +13,9 @@
 #include "node/gateway/views/books_page.h"
 #include "node/gateway/views/listing.h"
 #include "node/gateway/views/report_source.h"
+#include "node/gateway/views/reader_rows.h"
 #include "node/gateway/views/split_at.h"
+#include "node/index/subjects.h"
 #include "node/reports/deals/deal_tables.h"
 #include "node/reports/journal/row_table.h"
 
@@ -177,7 +179,8 @@ struct StatementPage {
         Status booked;
         const journal::Filter filter{.from = request.period.from,
                                      .to = request.period.to.height,
-                                     .party = account.party,
+                                     .kinds = journal::kinds_with_money(),
+.party = account.party,
                                      .after = account.last};
         SANQUAN_TRY(rows.walk(filter, [&](const journal::Row& row) {
             ++examined;
@@ -219,6 +222,19 @@ struct StatementPage {
     }
 };
 
+// A party's own deals fill its pages, so those need not end with the strangers' rows that they skip.
+Result<std::optional<journal::Place>> narrow_to_deals(const HistoryIndex& index,
+                                                      const ReaderRows& rows,
+                                                      journal::Filter& filter) {
+    if (filter.asset.empty() && filter.sector.empty()) {
+        SANQUAN_TRY_ASSIGN(const journal::Selection* own, rows.selection());
+        if (own != nullptr && (filter.party.empty() || filter.party == own->party)) {
+            return std::nullopt;
+        }
+    }
+    return narrow_to_page(index, filter);
+}
+
 Result<journal::Table> load_deal_table(const reports::Source& source, const deals::Query& query,
                                        const std::string& name, deals::Page& page) {
     if (name == "steps") {
@@ -243,7 +259,6 @@ Result<Sheet> load_deals_page(const LedgerService& ledger, const HistoryIndex& i
     SANQUAN_TRY_ASSIGN(const PageRequest request, read_page_request(ledger, call, 3));
     SANQUAN_TRY_ASSIGN(journal::Filter filter, read_row_filter(call, request));
     SANQUAN_TRY_ASSIGN(const bool with_products, read_switch(call, "products"));
-    SANQUAN_TRY_ASSIGN(const auto end, narrow_to_page(index, filter));
     const StateSnapshot now = ledger.state();
     if (!filter.asset.empty()) {
         SANQUAN_TRY(load_asset(now, filter.asset));
@@ -251,7 +266,13 @@ Result<Sheet> load_deals_page(const LedgerService& ledger, const HistoryIndex& i
     // A step's sums never change, so a mirror that follows them needs no search through the past.
     const std::string name = call.parameter("table").value_or("deals");
     PastState past{now, [] { return Status(); }};
-    if (name != "steps" && request.period.to.height != now.height) {
+    const bool is_past = name != "steps" && request.period.to.height != now.height;
+    // A supervisor finds a party's deals among that party's rows. The index does not know the owners of the past.
+    const bool follows_party = viewer.sees_everything && is_subject(filter.party) && !is_past;
+    const Viewer followed = follows_party ? Viewer{filter.party, false} : viewer;
+    const ReaderRows rows(ledger, index, now, followed);
+    SANQUAN_TRY_ASSIGN(const auto end, narrow_to_deals(index, rows, filter));
+    if (is_past) {
         SANQUAN_TRY_ASSIGN(past, ledger.state_at(request.period.to.height));
     }
     const ReadCache state(*past.state.view);
@@ -261,8 +282,12 @@ Result<Sheet> load_deals_page(const LedgerService& ledger, const HistoryIndex& i
         return scan_records(ledger, index, past, prefix, visit);
     };
     deals::Page page{request.after, filter.to, request.limit};
+    page.walk = [&](const journal::Selection& selection, const journal::Filter& range,
+                    const journal::Visitor& visit) {
+        return index.walk_selected(&selection, range, visit);
+    };
     auto table =
-        load_deal_table({state, scan, contracts::question_context(block), index, filter.from,
+        load_deal_table({state, scan, contracts::question_context(block), rows, filter.from,
                          make_reader(now, viewer)},
                         {filter.asset, with_products, filter.sector, filter.party}, name, page);
     SANQUAN_TRY(past.complete());

@@ -22,6 +22,7 @@
 #include "node/gateway/views/report_source.h"
 #include "node/gateway/views/trace_holders.h"
 #include "node/reports/deals/deal_tables.h"
+#include "node/gateway/views/reader_rows.h"
 #include "node/reports/owner_notices.h"
 
 namespace sanquan::node {
@@ -151,7 +152,7 @@ void add_traced_deals(const reports::Source& source, const TracedStake& stake, j
 
 }  // namespace
 
-Result<Answer> trace_answer(const LedgerService& ledger, const journal::Journal& all,
+Result<Answer> trace_answer(const LedgerService& ledger, const HistoryIndex& all,
                             const Call& call, const MaybeViewer& viewer) {
     const std::string& code = call.value("code");
     const StateSnapshot state = ledger.state();
@@ -179,7 +180,8 @@ Result<Answer> trace_answer(const LedgerService& ledger, const journal::Journal&
     }
     double work = holders.work() + lineage.work();
     if (viewer) {
-        const VisibleJournal rows(all, state, *viewer);
+        const ReaderRows own(ledger, all, state, *viewer);
+        const VisibleJournal rows(own, state, *viewer);
         const auto block =
             contracts::block_on(*state.view, ledger.chain(), state.height, state.time);
         const auto scan = [&](ByteView prefix, const reports::RecordVisitor& visit) {
@@ -187,7 +189,7 @@ Result<Answer> trace_answer(const LedgerService& ledger, const journal::Journal&
         };
         const contracts::Context now = contracts::question_context(block);
         const reports::Source source{
-            *state.view, scan, now, rows, Height{1}, make_reader(state, *viewer), &all};
+            *state.view, scan, now, rows, Height{1}, make_reader(state, *viewer), &own};
         add_traced_deals(source, stake, body);
         holders.add_deletions(source, body);
         work += rows.work();

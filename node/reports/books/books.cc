@@ -1,6 +1,5 @@
 #include "node/reports/books/books.h"
 
-#include <deque>
 #include <utility>
 
 #include "node/reports/books/account_book.h"
@@ -9,32 +8,26 @@
 namespace sanquan::accounting {
 namespace {
 
-Result<std::deque<AccountBook>> fill_accounts(const Source& source, const Span& span,
-                                              Invoicing* invoicing, Page& page) {
-    std::deque<AccountBook> accounts;
-    for (const Balance& balance : span.balances) {
-        const std::size_t first_row = accounts.empty() ? 0 : accounts.back().end_row();
-        SANQUAN_TRY(accounts.emplace_back(source, span, balance, page, first_row).fill(invoicing));
-        if (accounts.back().is_unused() && !span.shows_unused) {
-            accounts.pop_back();
+void add_invoice_columns(const Matched& matched, journal::Table& statement) {
+    append(statement.columns,
+           {{"invoices", "已登记发票", journal::Type::kList}, {"invoice_status", "开票状态"}});
+    for (auto& cells : statement.rows) {
+        const journal::Place line =
+            journal::parse_place(cells.front().text).value_or(journal::Place());
+        Tally tally;
+        for (auto item = matched.items.lower_bound({line, 0});
+             item != matched.items.end() && item->first.first == line; ++item) {
+            tally.add(*item->second);
         }
+        append(cells, {tally.invoices_cell(), tally.status_cell()});
     }
-    return accounts;
 }
 
 }  // namespace
 
-Result<journal::Tables> statement(const Source& source, const Span& span, Page& page) {
-    SANQUAN_TRY_ASSIGN(const auto accounts, fill_accounts(source, span, nullptr, page));
-    journal::Tables tables{AccountBook::statement_table(/*with_invoices=*/false)};
-    for (const AccountBook& account : accounts) {
-        SANQUAN_TRY(account.write_statement(tables[0], /*with_invoices=*/false));
-    }
-    return tables;
-}
-
-Result<journal::Tables> invoices(const Source& source, const InvoiceQuery& query, Page& page) {
-    Invoicing invoicing(source, query);
+Result<MatchedPtr> match_invoices(const Source& source, const InvoiceQuery& query) {
+    auto matched = std::make_unique<Matched>(source, query);
+    Invoicing& invoicing = matched->invoicing;
     const auto add = [&](const journal::Row& shown, const journal::Row& whole) -> Status {
         if (!whole.currency.empty() &&
             (query.currency.empty() || query.currency == whole.currency)) {
@@ -45,24 +38,35 @@ Result<journal::Tables> invoices(const Source& source, const InvoiceQuery& query
     };
     SANQUAN_TRY(source.walk(add));
     SANQUAN_TRY(invoicing.match());
-    return invoice_tables(source, invoicing, page);
+    return matched;
 }
 
-Result<journal::Tables> month(const Source& source, const Span& span, const InvoiceQuery& query,
-                              Page& page) {
-    Invoicing invoicing(source, query);
-    SANQUAN_TRY_ASSIGN(const auto accounts, fill_accounts(source, span, &invoicing, page));
-    SANQUAN_TRY(invoicing.match());
-    journal::Tables tables{AccountBook::balances_table(), AccountBook::summary_table(),
-                           AccountBook::statement_table(/*with_invoices=*/true)};
-    for (const AccountBook& account : accounts) {
-        if (page.first == 0) {
-            account.write_balances(tables[0], query.months.front());
-            account.write_summary(tables[1]);
+Result<MatchedPtr> match_month(const Source& source, const Span& span, const InvoiceQuery& query) {
+    auto matched = std::make_unique<Matched>(source, query);
+    matched->totals = {AccountBook::balances_table(), AccountBook::summary_table()};
+    for (const Balance& balance : span.balances) {
+        AccountBook account(source, span, balance);
+        SANQUAN_TRY(account.fill(*matched));
+        if (span.shows_unused || !account.is_unused()) {
+            account.write_balances(matched->totals[0], query.months.front());
+            account.write_summary(matched->totals[1]);
         }
-        SANQUAN_TRY(account.write_statement(tables[2], /*with_invoices=*/true));
     }
-    SANQUAN_TRY_ASSIGN(auto more, invoice_tables(source, invoicing, page));
+    SANQUAN_TRY(matched->invoicing.match());
+    return matched;
+}
+
+Result<journal::Tables> month(const Source& source, const Matched& matched,
+                              journal::Table statement, Page& page) {
+    journal::Tables tables = matched.totals;
+    if (page.first > 0) {
+        for (journal::Table& table : tables) {
+            table.rows.clear();
+        }
+    }
+    add_invoice_columns(matched, statement);
+    tables.push_back(std::move(statement));
+    SANQUAN_TRY_ASSIGN(auto more, invoice_tables(source, matched.invoicing, page));
     append(tables, std::move(more));
     return tables;
 }

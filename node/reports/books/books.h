@@ -3,8 +3,11 @@
 
 #include <cstdint>
 #include <string>
+#include <map>
+#include <memory>
 #include <vector>
 
+#include "node/reports/books/invoicing.h"
 #include "node/reports/books/source.h"
 
 namespace sanquan::accounting {
@@ -26,11 +29,23 @@ struct Span {
     bool shows_unused = false;  // an account with no money and no line
 };
 
-// This and `month` give kStateMismatch unless the lines lead from each opening balance to its closing balance.
-Result<journal::Tables> statement(const Source& source, const Span& span, Page& page);
-Result<journal::Tables> invoices(const Source& source, const InvoiceQuery& query, Page& page);
-// The query names one month.
-Result<journal::Tables> month(const Source& source, const Span& span, const InvoiceQuery& query,
-                              Page& page);
+// All that needs the whole period. Every page is made from it, and it outlives its source.
+struct Matched {
+    Matched(const Source& source, const InvoiceQuery& query) : invoicing(source, query) {}
+
+    Invoicing invoicing;
+    // These two only for a month.
+    journal::Tables totals;
+    std::map<std::pair<journal::Place, std::size_t>, const Item*> items;  // by line and serial
+};
+using MatchedPtr = std::unique_ptr<Matched>;
+
+// For invoice_tables.
+Result<MatchedPtr> match_invoices(const Source& source, const InvoiceQuery& query);
+// The query names one month. kStateMismatch unless the lines lead from each opening balance to its closing balance.
+Result<MatchedPtr> match_month(const Source& source, const Span& span, const InvoiceQuery& query);
+// `statement` is the same page of the month's statement (statement_page.h).
+Result<journal::Tables> month(const Source& source, const Matched& matched,
+                              journal::Table statement, Page& page);
 
 }  // namespace sanquan::accounting

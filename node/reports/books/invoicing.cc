@@ -18,8 +18,6 @@
 namespace sanquan::accounting {
 namespace {
 
-constexpr std::size_t kInvoiceItemsMax = 500'000;  // BOUND: about 300 MB
-
 std::string sale_of(const Payment& payment, const journal::Row& row) {
     if (payment.order) {
         return payment.order->id();

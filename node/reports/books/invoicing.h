@@ -4,6 +4,7 @@
 #include <map>
 #include <set>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "ledger/codec/invoice.pb.h"
@@ -11,10 +12,12 @@
 
 namespace sanquan::accounting {
 
+constexpr std::size_t kInvoiceItemsMax = 500'000;  // BOUND: about 300 MB
+
 class Invoicing {
   public:
-    // Both must outlive it.
-    Invoicing(const Source& source, const InvoiceQuery& query) : source_(source), query_(query) {}
+    // The source must live until match() returns.
+    Invoicing(const Source& source, InvoiceQuery query) : source_(source), query_(std::move(query)) {}
 
     // `row` is as the reader sees it.
     // Returns the item of the party's own sale, purchase or part, if it has one. That stays valid. kTooLong.
@@ -24,6 +27,7 @@ class Invoicing {
     Status match();
 
     [[nodiscard]] const std::map<Heading, Bill>& bills() const { return bills_; }
+    [[nodiscard]] std::size_t items() const { return items_; }
     // Orders whose price may be invoiced while it is in escrow. Null unless the query asks for them.
     [[nodiscard]] const std::map<Heading, Bill>* prepaid() const {
         return query_.is_as_issued ? &prepaid_ : nullptr;
@@ -41,7 +45,7 @@ class Invoicing {
     Status find_corrected(const Heading& heading, Item& item) const;
 
     const Source& source_;
-    const InvoiceQuery& query_;
+    InvoiceQuery query_;
     std::map<Heading, Bill> bills_;
     std::map<Heading, Bill> prepaid_;
     // By the prefix of their keys and by order: the invoices for prepaid prices, as the statement's later lines show them.

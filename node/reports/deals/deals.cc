@@ -19,11 +19,11 @@ const journal::Journal& all_rows(const reports::Source& source) {
     return source.whole != nullptr ? *source.whole : source.rows;
 }
 
-// Visits, in ledger order, the rows after `after` that may be steps of the query's deals.
-Status walk_rows(const reports::Source& source, const Query& query,
-                 const std::optional<journal::Place>& after, Height to,
+// Visits, in ledger order, the page's rows that may be steps of the query's deals.
+Status walk_rows(const reports::Source& source, const Query& query, const Page& page,
                  const journal::Visitor& visit) {
-    journal::Filter filter{.from = source.from, .to = to, .kinds = step_kinds(), .after = after};
+    journal::Filter filter{
+        .from = source.from, .to = page.last, .kinds = step_kinds(), .after = page.after};
     const journal::Journal& read = query.as_released ? source.rows : all_rows(source);
     if (query.as_released) {
         filter.kinds = {Kind::kSale, Kind::kSettlement, Kind::kPaidUse};
@@ -35,6 +35,14 @@ Status walk_rows(const reports::Source& source, const Query& query,
     std::vector<Descendant> family{{query.asset}};
     if (query.with_products) {
         SANQUAN_TRY_ASSIGN(family, family_of(source, query.asset));
+    }
+    // Whoever sees all the deals of an asset needs them page by page. Another reader has only its own among them.
+    if (page.walk && (source.reader.sees_everything || source.reader.sees_asset(query.asset))) {
+        journal::Selection selection{.kinds = {Kind::kCounterEntry}};
+        for (const Descendant& one : family) {
+            selection.assets.insert(one.asset);
+        }
+        return page.walk(selection, filter, visit);
     }
     std::map<journal::Place, Row> rows;
     const auto keep = [&](const Row& row) {
@@ -163,7 +171,7 @@ void Sums::add(const Sums& more) {
 Result<std::vector<Deal>> find_deals(const reports::Source& source, const Query& query) {
     Sight sight(source);
     Fold fold;
-    SANQUAN_TRY(walk_rows(source, query, {}, source.context.height, [&](const Row& row) {
+    SANQUAN_TRY(walk_rows(source, query, {.last = source.context.height}, [&](const Row& row) {
         if (auto deal = admitted(source, query, sight, row)) {
             fold.add(*std::move(deal));
         }
@@ -176,29 +184,37 @@ Result<std::vector<Deal>> page_of_deals(const reports::Source& source, const Que
                                         Page& page) {
     Sight sight(source);
     Fold fold;
-    std::set<std::string> subjects;  // of the rows that may still add to the page's deals
-    SANQUAN_TRY(walk_rows(source, query, page.after, source.context.height, [&](const Row& row) {
-        const bool has_room = !page.full_at && row.place.height <= page.last;
-        if (!has_room && !subjects.contains(row.subject) && row.kind != Kind::kMeter &&
-            row.kind != Kind::kCounterEntry && row.operation != "share_revenue") {
-            return !subjects.empty();
-        }
+    journal::Selection open;
+    const auto add = [&](const Row& row) {
+        // A mere payee gets a step as a deal of its own, so even the step of an earlier deal may open one.
         auto deal = admitted(source, query, sight, row);
-        if (!deal) {
-            return true;
-        }
-        const bool opens = has_room && (row.kind == Kind::kOrder || row.kind == Kind::kGrant ||
-                                        deal->id == id_of(row.place));
-        if (opens || fold.has(deal->id)) {
-            subjects.insert({deal->order, deal->grant});
-            subjects.erase("");
+        const bool is_single = deal && deal->id == id_of(row.place);
+        const bool opens = is_single || row.kind == Kind::kOrder || row.kind == Kind::kGrant;
+        if (deal && (opens || open.deals.contains(deal->id))) {
+            if (!is_single) {
+                open.deals.insert(deal->id);
+            }
             fold.add(*std::move(deal));
         }
-        if (opens && fold.size() == page.size) {
+        if (fold.size() == page.size) {
             page.full_at = row.place;
         }
+        return !page.full_at;
+    };
+    const auto add_later = [&](const Row& row) {
+        if (open.deals.contains(continued_deal(source.state, row))) {
+            if (auto deal = admitted(source, query, sight, row); deal && fold.has(deal->id)) {
+                fold.add(*std::move(deal));
+            }
+        }
         return true;
-    }));
+    };
+    SANQUAN_TRY(walk_rows(source, query, page, add));
+    const journal::Filter later{.from = page.full_at ? page.full_at->height : page.last.next(),
+                                .to = source.context.height,
+                                .kinds = step_kinds(),
+                                .after = page.full_at};
+    SANQUAN_TRY(open.deals.empty() ? Status() : page.walk(open, later, add_later));
     return fold.finish(source, query, sight);
 }
 
@@ -206,7 +222,7 @@ Status page_of_steps(const reports::Source& source, const Query& query, Page& pa
                      const StepVisitor& visit) {
     Sight sight(source);
     std::size_t count = 0;
-    return walk_rows(source, query, page.after, page.last, [&](const Row& row) {
+    return walk_rows(source, query, page, [&](const Row& row) {
         auto deal = admitted(source, query, sight, row);
         if (!deal) {
             return true;
@@ -227,7 +243,7 @@ Status page_of_steps(const reports::Source& source, const Query& query, Page& pa
 
 Status each_step(const reports::Source& source, const Query& query, const StepVisitor& visit) {
     if (query.as_released) {
-        return walk_rows(source, query, {}, source.context.height, [&](const Row& row) {
+        return walk_rows(source, query, {.last = source.context.height}, [&](const Row& row) {
             visit_as_released(row, visit);
             return true;
         });

@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "node/reports/deals/deal.h"
+#include "node/reports/journal/selection.h"
 #include "node/reports/source.h"
 
 namespace sanquan::deals {
@@ -32,6 +33,7 @@ struct Page {
     std::optional<journal::Place> after = {};
     Height last;
     std::size_t size = SIZE_MAX;
+    journal::SelectiveWalk walk = {};  // over all rows; page_of_deals needs it
     std::optional<journal::Place> full_at = {};  // set if the page ends there, and not with `last`
 };
 // The deals that were made in the page's rows, each with all its steps up to the source's height.
@@ -43,6 +45,8 @@ Status page_of_steps(const reports::Source& source, const Query& query, Page& pa
 // The deal of a row that hides nothing, with that row as its only step. `state` is that of `now`, at the row or later.
 std::optional<Deal> deal_of(const ReadView& state, const contracts::Context& now,
                             const journal::Row& row);
+// The id of the deal of which the row is a step, but not the first; else empty.
+std::string continued_deal(const ReadView& state, const journal::Row& row);
 // The kinds of row that can belong to a deal.
 std::vector<journal::Kind> step_kinds();
 

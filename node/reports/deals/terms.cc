@@ -165,6 +165,15 @@ std::vector<Kind> step_kinds() {
             Kind::kGrant, Kind::kShares,     Kind::kMeter,   Kind::kComplaint, Kind::kCounterEntry};
 }
 
+std::string continued_deal(const ReadView& state, const journal::Row& row) {
+    if (row.subject.empty() || row.kind == Kind::kOrder || row.kind == Kind::kGrant ||
+        !is_step(row)) {
+        return {};
+    }
+    const std::string order = accounting::order_behind(state, row);
+    return order.empty() && row.subject.starts_with("G-") ? row.subject : order;
+}
+
 std::optional<Deal> deal_of(const ReadView& state, const contracts::Context& now,
                             const journal::Row& row) {
     std::optional<Deal> deal = is_step(row) ? terms_of(state, now, row) : std::nullopt;

@@ -86,6 +86,19 @@ std::vector<Cell> journal_cells(const Row& row) {
         movements_cell(row));
 }
 
+std::vector<Kind> kinds_with_money() {
+    std::vector<Kind> kinds{
+#define SANQUAN_ROW_KIND(Name, word, zh) Kind::k##Name,
+#include "node/reports/journal/kinds.def"
+#undef SANQUAN_ROW_KIND
+    };
+    for (const Kind kind : {Kind::kListing, Kind::kRegistration, Kind::kCertification,
+                            Kind::kReview, Kind::kNegotiation, Kind::kGrant, Kind::kRefusal}) {
+        std::erase(kinds, kind);
+    }
+    return kinds;
+}
+
 Table statement_table() {
     return {"statement",
             "对账单",

@@ -25,6 +25,9 @@ inline bool is_sellers_refund(const Row& row) {
     return row.kind == Kind::kRefund && row.operation == "refund_order";
 }
 
+// The kinds that a statement must read: all but some frequent ones that never move money.
+std::vector<Kind> kinds_with_money();
+
 // A party's money in one currency, part of the way through a statement.
 struct Account {
     std::string party;

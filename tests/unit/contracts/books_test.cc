@@ -10,16 +10,29 @@
 #include "tests/support/catch.h"
 #include "tests/support/path_in_tree.h"
 #include "tests/unit/contracts/journal_check.h"
+#include "node/reports/books/statement_page.h"
 #include "tests/unit/contracts/words.h"
 
 namespace sanquan::contracts::testing {
 namespace {
 
+// All rows of a story stand at one place, but pages must tell them apart.
+std::vector<journal::Row> rows_of_month(const std::string& month) {
+    std::vector<journal::Row> rows;
+    for (const journal::Row& row : *story_rows) {
+        if (month_at(row.time) == month) {
+            rows.push_back(row);
+            rows.back().place.height.value = rows.size();
+        }
+    }
+    return rows;
+}
+
 accounting::Source source_of_month(const World& world, const std::string& party,
                                    const std::string& month) {
-    const auto walk = [party, month](const accounting::RowVisitor& visit) -> Status {
-        for (const journal::Row& row : *story_rows) {
-            SANQUAN_TRY(month_at(row.time) == month ? visit(row, row) : Status());
+    const auto walk = [month](const accounting::RowVisitor& visit) -> Status {
+        for (const journal::Row& row : rows_of_month(month)) {
+            SANQUAN_TRY(visit(row, row));
         }
         return {};
     };
@@ -50,16 +63,29 @@ journal::Table table_of_month(const World& world, const std::vector<std::string>
     accounting::Span span;
     span.balances = {{"CNY", balance_before_month(world, given[0], month),
                       balance_before_month(world, given[0], month + 1)}};
+    span.last = Height{UINT64_MAX};
+    const accounting::Source source = source_of_month(world, given[0], given[1]);
+    const auto matched =
+        accounting::match_month(source, span, {.months = {given[1]}, .is_as_issued = true});
+    REQUIRE(matched);
+    const journal::RowList rows(rows_of_month(given[1]));
+    const auto walk = [&](journal::Filter filter, const accounting::RowTaker& take) {
+        filter.party.clear();  // the ids of a story are too short to stand among a row's `others`
+        return rows.walk(filter, [&](const journal::Row& row) { return take(row, row).value(); });
+    };
+    std::optional place = accounting::StatementCursor();
     journal::Table whole;
     for (accounting::Page page{0, page_size};; page = {page.first + page_size, page_size}) {
-        const auto tables = accounting::month(source_of_month(world, given[0], given[1]), span,
-                                              {.months = {given[1]}, .is_as_issued = true}, page);
+        const auto lines = accounting::statement_page(source, walk, span, place, page_size);
+        REQUIRE(lines);
+        place = lines->next;
+        const auto tables = accounting::month(source, **matched, lines->table, page);
         REQUIRE(tables);
         const auto table = std::ranges::find(*tables, given[2], &journal::Table::name);
         REQUIRE(table != tables->end());
         whole.columns = table->columns;
         accounting::append(whole.rows, table->rows);
-        if (!page.has_more) {
+        if (!page.has_more && !place) {
             return whole;
         }
     }
