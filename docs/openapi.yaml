@@ -21,7 +21,8 @@ info:
     * HEAD answers as GET does, without the content.
     * A node also serves the installed web console, or the folder `client.console_dir`, under /console/, and its index.html at /.
     * Lists have a cursor: pass `next_cursor` back as `cursor` until it is absent. Every node accepts it. A page and its
-      cursor depend only on records that the caller may read. The node passes over the others, however many there are, and
+      cursor depend only on records that the caller may read. Lists of assets, listings, orders, deposits and drafts start from
+      an index. For other lists, with `at`, and while it builds that index, the node passes over the other records, and
       answers 504 if that takes more than 30 s. A caller may have 64 lists waiting; further ones get 429.
     * Public reads need no account and are rate-limited per address (an IPv6 address: its /64): each takes one token of a
       budget of 1,000 that refills by 200 a second. What a request takes is charged too, to members with a budget of their

@@ -10,6 +10,8 @@ namespace sanquan {
 
 // Counts bytes that this thread has read from a store.
 void count_read(std::uint64_t bytes);
+// Counts records of the state, entries of a database and rows of the journal. They are logged, and not charged.
+void count_records(std::uint64_t records);
 // Counts one more step of a search through the past. False when the request may take no further one.
 bool count_step();
 
@@ -23,6 +25,7 @@ class ReadAllowance {
 
     [[nodiscard]] std::uint64_t bytes() const;
     [[nodiscard]] std::uint64_t steps() const;
+    [[nodiscard]] std::uint64_t records() const;
 };
 
 // What is read meanwhile counts for nobody: it serves all.
@@ -35,6 +38,7 @@ class UncountedReads {
 
   private:
     std::uint64_t bytes_;
+    std::uint64_t records_;
 };
 
 }  // namespace sanquan

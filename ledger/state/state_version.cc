@@ -6,6 +6,7 @@
 #include "ledger/base/limits.h"
 #include "ledger/state/chain_cursor.h"
 #include "ledger/state/chain_view.h"
+#include "ledger/state/read_meter.h"
 #include "ledger/state/state_outline.h"
 #include "ledger/state/state_prover.h"
 
@@ -71,6 +72,7 @@ std::optional<Bytes> StateVersion::get(ByteView key) const {
     if (!is_key(key)) {
         return std::nullopt;
     }
+    count_records(1);
     std::optional<StatePlaceInLog> place;
     bool folded = false;
     {

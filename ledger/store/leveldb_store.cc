@@ -18,6 +18,7 @@
 #include <set>
 #include <shared_mutex>
 
+#include "ledger/state/read_meter.h"
 #include "ledger/store/kv_store.h"
 #include "ledger/store/leveldb_env.h"
 #include "ledger/store/leveldb_losses.h"
@@ -207,6 +208,7 @@ Status LevelDbStore::open() const {
 }
 
 Result<std::optional<Bytes>> LevelDbStore::get(ByteView key) const {
+    count_records(1);
     SANQUAN_TRY_ASSIGN(const auto held, hold());
     Bytes value;
     const leveldb::Status status = db_->Get(checked_reads(), slice(key), &value);
@@ -329,6 +331,7 @@ Result<std::vector<std::pair<Bytes, Bytes>>> LevelDbStore::scan(const KvRange& r
     if (!at->status().ok()) {
         return failure(at->status());
     }
+    count_records(found.size() + 1);
     return found;
 }
 

@@ -106,7 +106,11 @@ Result<bool> walk_blocks(const IndexStore& store, std::uint64_t low, std::uint64
     }
     for (const auto& [key, rows] : blocks) {
         count_read(key.size() + rows.size() / kBytesPerChargedByte);
-        SANQUAN_TRY_ASSIGN(const bool goes_on, journal::walk_encoded(rows, filter, visit));
+        SANQUAN_TRY_ASSIGN(const bool goes_on,
+                           journal::walk_encoded(rows, filter, [&](const journal::Row& row) {
+                               count_records(1);
+                               return visit(row);
+                           }));
         if (!goes_on) {
             return false;
         }

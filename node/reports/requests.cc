@@ -10,11 +10,18 @@ namespace sanquan::reports {
 
 Result<Tables> requests(const Source& source, const Options& options) {
     std::map<std::string, std::uint64_t> on_offer;  // by sector
-    SANQUAN_TRY(source.each<wire::ListingRecord>(
-        "listing/", [&](const std::string& /*id*/, const wire::ListingRecord& listing) {
-            on_offer[listing.sector()] +=
-                contracts::require_open(source.state, source.context, listing).passed() ? 1U : 0U;
-        }));
+    SANQUAN_TRY(each_statement(source, {"data-request"}, [&](const Statement& request) {
+        if (!request.is_withdrawn()) {
+            on_offer.try_emplace(request.record.sector());
+        }
+    }));
+    const auto count = [&](const std::string& /*id*/, const wire::ListingRecord& listing) {
+        if (on_offer.contains(listing.sector()) &&
+            contracts::require_open(source.state, source.context, listing).passed()) {
+            ++on_offer[listing.sector()];
+        }
+    };
+    SANQUAN_TRY(on_offer.empty() ? Status() : source.each<wire::ListingRecord>("listing/", count));
     FirstRows rows(options);
     SANQUAN_TRY(each_statement(source, {"data-request"}, [&](const Statement& request) {
         const wire::StatementRecord& record = request.record;

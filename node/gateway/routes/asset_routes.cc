@@ -37,6 +37,7 @@
 #include "node/gateway/views/series_view.h"
 #include "node/gateway/views/trace_view.h"
 #include "node/gateway/views/transaction_view.h"
+#include "node/index/candidates.h"
 
 namespace sanquan::node {
 namespace {
@@ -73,6 +74,18 @@ Result<Answer> list_assets(const RouteContext& context, const Call& call,
         return search_page(context.ledger, *context.indexes, call, viewer);
     }
     SANQUAN_TRY_ASSIGN(const auto status, read_status<wire::AssetStatus>(call));
+    Candidates candidates(context.indexes->subjects());
+    for (const auto& [name, facet] :
+         {std::pair("content", Facet::kContent), std::pair("owner", Facet::kParty),
+          std::pair("sector", Facet::kSector), std::pair("region", Facet::kRegion)}) {
+        candidates.filter("asset/", facet, call.parameter(name));
+    }
+    if (status) {
+        candidates.filter("asset/", Facet::kStatus, std::to_string(*status));
+    }
+    if (!viewer) {
+        candidates.keep({candidates.filed("asset/", Facet::kOpen)});
+    }
     EffectiveStatus effective(context.ledger.chain(), viewer);
     SANQUAN_TRY_ASSIGN(
         auto page,
@@ -97,7 +110,8 @@ Result<Answer> list_assets(const RouteContext& context, const Call& call,
                     entry["identifier"] = dataset->dataset().identifier();
                 }
                 return std::optional<json::value>(std::move(entry));
-            }));
+            },
+            &candidates));
     Answer answer = page_answer("assets", std::move(page));
     answer.work += effective.work();
     return answer;
@@ -421,7 +435,7 @@ void add_asset_routes(Router& router, const RouteContextPtr& context) {
          "/v1/contents/{digest}",
          {},
          public_list(router, context, [context](const Call& call, const MaybeViewer& viewer) {
-             return content_matches(context->ledger, call.value("digest"), viewer);
+             return content_matches(context->ledger, context->indexes->subjects(), call, viewer);
          })});
     router.add("GET", "/v1/assets/{code}/sale", {"seller", "buyer", "basis_points"},
                member_read(context, [context](const Call& call, const Viewer&) {

@@ -15,6 +15,7 @@
 #include "node/gateway/views/asset_access.h"
 #include "node/gateway/views/listing.h"
 #include "node/gateway/views/provision_view.h"
+#include "node/index/candidates.h"
 
 namespace sanquan::node {
 namespace {
@@ -97,8 +98,20 @@ bool is_selected(const Call& call, const CatalogueEntry& entry) {
            (!sector || sector_of(entry.code) == *sector);
 }
 
+Candidates catalogue_candidates(const RouteContext& context, const Call& call,
+                                const MaybeViewer& viewer) {
+    Candidates candidates(context.indexes->subjects());
+    candidates.filter("dataset/", Facet::kCatalogue, call.parameter("catalogue"));
+    candidates.filter("asset/", Facet::kSector, call.parameter("sector"));
+    if (!viewer) {
+        candidates.keep({candidates.filed("asset/", Facet::kOpen)});
+    }
+    return candidates;
+}
+
 // SECURITY: this document gets published, so members too receive only what strangers may list.
-Result<Answer> show_catalogue(const LedgerService& ledger, const Call& call, const MaybeViewer&) {
+Result<Answer> show_catalogue(const RouteContext& context, const Call& call, const MaybeViewer&) {
+    const LedgerService& ledger = context.ledger;
     SANQUAN_TRY_ASSIGN(const DcatForm form, read_dcat_form(call));
     SANQUAN_TRY_ASSIGN(const std::string portal, read_dcat_portal(call));
     std::optional<ProvisionView> provided;  // of the state that the page is read from
@@ -114,8 +127,9 @@ Result<Answer> show_catalogue(const LedgerService& ledger, const Call& call, con
         }
         return Result<std::optional<json::value>>(std::move(record));
     };
+    Candidates candidates = catalogue_candidates(context, call, std::nullopt);
     SANQUAN_TRY_ASSIGN(Page page, read_page(ledger, call, "asset/", is_asset_cursor,
-                                            listable_assets(std::nullopt), show));
+                                            listable_assets(std::nullopt), show, &candidates));
     json::object body = dcat_catalogue(form, chain, catalogue_publisher(*ledger.state().view),
                                        std::move(page.items));
     if (!page.next_cursor.empty()) {
@@ -126,8 +140,9 @@ Result<Answer> show_catalogue(const LedgerService& ledger, const Call& call, con
     return answer;
 }
 
-Result<Answer> show_catalogue_dataset(const LedgerService& ledger, const Call& call,
+Result<Answer> show_catalogue_dataset(const RouteContext& context, const Call& call,
                                       const MaybeViewer& viewer) {
+    const LedgerService& ledger = context.ledger;
     SANQUAN_TRY_ASSIGN(const DcatForm form, read_dcat_form(call));
     SANQUAN_TRY_ASSIGN(const std::string portal, read_dcat_portal(call));
     const std::string& code = call.value("code");
@@ -171,7 +186,7 @@ json::object short_entry(const CatalogueEntry& entry) {
             {"gone", entry.current.gone()}};
 }
 
-Result<Answer> list_catalogue_entries(const LedgerService& ledger, const Call& call,
+Result<Answer> list_catalogue_entries(const RouteContext& context, const Call& call,
                                       const MaybeViewer& viewer) {
     const auto limit = parse_height(call.parameter("limit").value_or("5000"));
     if (!limit || limit->value == 0 || limit->value > kEntriesPerPageMax) {
@@ -181,7 +196,8 @@ Result<Answer> list_catalogue_entries(const LedgerService& ledger, const Call& c
     if (cursor && !is_asset_cursor(*cursor)) {
         return tl::unexpected(bad_cursor());
     }
-    ReadableRecords records(ledger, call, "asset/", listable_assets(viewer));
+    Candidates candidates = catalogue_candidates(context, call, viewer);
+    ReadableRecords records(context.ledger, call, "asset/", listable_assets(viewer), &candidates);
     Page page{stamp_of(records.state()), {}, {}};
     for (std::size_t bytes = 0;;) {
         SANQUAN_TRY_ASSIGN(const auto record, records.next());
@@ -204,21 +220,21 @@ Result<Answer> list_catalogue_entries(const LedgerService& ledger, const Call& c
 }  // namespace
 
 void add_catalogue_routes(Router& router, const RouteContextPtr& context) {
-    const auto of_ledger = [&](auto show) {
+    const auto in_context = [&](auto show) {
         return [context, show](const Call& call, const MaybeViewer& viewer) {
-            return show(context->ledger, call, viewer);
+            return show(*context, call, viewer);
         };
     };
     router.add({"GET",
                 "/v1/catalogue",
                 {"format", "portal", "catalogue", "sector", "cursor", "limit"},
-                public_list(router, context, of_ledger(&show_catalogue))});
+                public_list(router, context, in_context(&show_catalogue))});
     router.add("GET", "/v1/catalogue/datasets/{code}", {"format", "portal"},
-               public_read(context, of_ledger(&show_catalogue_dataset)));
+               public_read(context, in_context(&show_catalogue_dataset)));
     router.add({"GET",
                 "/v1/catalogue/entries",
                 {"catalogue", "cursor", "limit"},
-                public_list(router, context, of_ledger(&list_catalogue_entries))});
+                public_list(router, context, in_context(&list_catalogue_entries))});
 }
 
 }  // namespace sanquan::node

@@ -28,6 +28,7 @@
 #include "node/gateway/views/listing_about.h"
 #include "node/gateway/views/open_end.h"
 #include "node/gateway/views/order_view.h"
+#include "node/gateway/views/own_candidates.h"
 #include "node/gateway/views/own_purchase.h"
 #include "node/gateway/views/statement_access.h"
 #include "node/reports/public_listing.h"
@@ -38,6 +39,9 @@ namespace {
 namespace json = boost::json;
 
 using Shown = std::optional<json::value>;
+
+// BOUND: with more hits than these, a page fills sooner by reading the listings in their order.
+constexpr std::size_t kHitsLookedUpMax = 1'000;
 
 // A party of the record, an owner or the authority of its asset, or one who sees everything.
 template <typename Record>
@@ -99,9 +103,12 @@ json::value show(const StateSnapshot& /*now*/, const StateSnapshot& /*state*/,
 template <typename Record, typename Fits, typename Finish>
 Result<Answer> list_records(const RouteContext& context, const Call& call,
                             const MaybeViewer& viewer, const std::string& name,
-                            const std::string& prefix, char serial_of, const Fits& fits,
-                            const Finish& finish) {
+                            const std::string& prefix, char serial_of, Candidates& candidates,
+                            const Fits& fits, const Finish& finish) {
     SANQUAN_TRY_ASSIGN(const auto status, read_status<decltype(Record().status())>(call));
+    if (status && call.parameter("status") != "SETTLED") {
+        candidates.filter(prefix, Facet::kStatus, std::to_string(*status));
+    }
     const auto now = call.parameter("at") ? std::optional(context.ledger.state()) : std::nullopt;
     EffectiveStatus effective(context.ledger.chain(), viewer);
     SANQUAN_TRY_ASSIGN(
@@ -122,7 +129,8 @@ Result<Answer> list_records(const RouteContext& context, const Call& call,
                 }
                 return finish(state, record,
                               show(now ? *now : state, state, record, viewer, effective));
-            }));
+            },
+            &candidates));
     Answer answer = page_answer(name, std::move(page));
     answer.work += effective.work();
     return answer;
@@ -142,6 +150,20 @@ Result<Answer> list_listings(const RouteContext& context, const Call& call,
     if (has_words) {
         SANQUAN_TRY_ASSIGN(found, find_all_assets(context.indexes->search(), call, viewer));
     }
+    Candidates candidates(context.indexes->subjects());
+    candidates.filter("listing/", Facet::kAsset, asset);
+    candidates.filter("listing/", Facet::kSector, sector);
+    if (only_open) {
+        candidates.filter("listing/", Facet::kStatus, std::to_string(wire::LISTED));
+    }
+    if (has_words && found.codes.size() <= kHitsLookedUpMax) {
+        std::vector<IdList> of_hits;
+        of_hits.reserve(found.codes.size());
+        for (const std::string& code : found.codes) {
+            of_hits.push_back(candidates.filed("listing/", Facet::kAsset, code));
+        }
+        candidates.keep(std::move(of_hits));
+    }
     const auto fits = [&](const wire::ListingRecord& listing) {
         return (!sector || listing.sector() == *sector) &&
                (!asset || listing.terms().asset() == *asset) &&
@@ -159,9 +181,9 @@ Result<Answer> list_listings(const RouteContext& context, const Call& call,
         }
         return Shown(std::move(shown));
     };
-    SANQUAN_TRY_ASSIGN(Answer answer,
-                       list_records<wire::ListingRecord>(context, call, viewer, "listings",
-                                                         "listing/", 'L', fits, finish));
+    SANQUAN_TRY_ASSIGN(Answer answer, list_records<wire::ListingRecord>(context, call, viewer,
+                                                                        "listings", "listing/", 'L',
+                                                                        candidates, fits, finish));
     answer.work += found.work;
     return answer;
 }
@@ -181,8 +203,11 @@ Result<Answer> list_orders(const RouteContext& context, const Call& call, const 
     const auto asset = call.parameter("asset");
     const auto delivered = call.parameter("delivered");
     SANQUAN_TRY_ASSIGN(const bool has_details, read_switch(call, "details"));
+    Candidates candidates(context.indexes->subjects());
+    candidates.filter("order/", Facet::kContent, delivered);
+    SANQUAN_TRY(keep_own_trades(candidates, context.ledger, "order/", viewer, asset));
     return list_records<wire::OrderRecord>(
-        context, call, viewer, "orders", "order/", 'O',
+        context, call, viewer, "orders", "order/", 'O', candidates,
         [&](const auto& order) {
             return (!asset || order.asset() == *asset) &&
                    (!delivered || to_hex(order.delivered()) == *delivered);
@@ -215,8 +240,11 @@ Result<Answer> list_deposits(const RouteContext& context, const Call& call, cons
         const bool can_settle = shown.at("ripe").as_bool() || shown.at("due").at("amount") != "0";
         return only_ripe && !can_settle ? Shown() : Shown(std::move(shown));
     };
+    Candidates candidates(context.indexes->subjects());
+    candidates.keep({candidates.filed("deposit/", Facet::kOpen)});
+    SANQUAN_TRY(keep_own_trades(candidates, context.ledger, "order/", viewer, asset));
     SANQUAN_TRY_ASSIGN(auto page, read_page(context.ledger, call, "escrow/", given_id('O'),
-                                            is_readable, show_one));
+                                            is_readable, show_one, &candidates));
     return page_answer("deposits", std::move(page));
 }
 
@@ -224,15 +252,22 @@ Result<Answer> list_deposits(const RouteContext& context, const Call& call, cons
 // SECURITY: it learns neither parties nor prices here.
 Result<Answer> list_complaints(const RouteContext& context, const Call& call,
                                const Viewer& viewer) {
+    const auto governs = [&](const StateSnapshot& state) {
+        return has_role(state, viewer.organisation, wire::LEADING_GROUP) ||
+               has_role(state, viewer.organisation, wire::OFFICE);
+    };
+    Candidates candidates(context.indexes->subjects());
+    candidates.keep(disputed_orders(candidates));
+    if (candidates.narrows() && !governs(*candidates.state())) {
+        SANQUAN_TRY(keep_own_trades(candidates, context.ledger, "order/", viewer));
+    }
     const auto is_readable = [&](const StateSnapshot& state, const std::string&,
                                  const Bytes& value) {
         const auto order = decode<wire::OrderRecord>(value, limits::kStateValueBytesMax);
         if (!order) {
             return false;
         }
-        const bool governs = has_role(state, viewer.organisation, wire::LEADING_GROUP) ||
-                             has_role(state, viewer.organisation, wire::OFFICE);
-        return governs || may_read_trade(context, state, *order, viewer);
+        return governs(state) || may_read_trade(context, state, *order, viewer);
     };
     const auto show_one = [&](const StateSnapshot& state, const std::string&,
                               const Bytes& value) -> Result<Shown> {
@@ -247,8 +282,8 @@ Result<Answer> list_complaints(const RouteContext& context, const Call& call,
                 decision_deadline(*state.view, next_block(state, context, call), order), shown);
         return Shown(std::move(shown));
     };
-    SANQUAN_TRY_ASSIGN(
-        auto page, read_page(context.ledger, call, "order/", given_id('O'), is_readable, show_one));
+    SANQUAN_TRY_ASSIGN(auto page, read_page(context.ledger, call, "order/", given_id('O'),
+                                            is_readable, show_one, &candidates));
     return page_answer("complaints", std::move(page));
 }
 
@@ -342,7 +377,8 @@ void add_market_routes(Router& router, const RouteContextPtr& context) {
                 "/v1/market/listings/{id}/purchase",
                 {},
                 member_list(router, context, [context](const Call& call, const Viewer& viewer) {
-                    return show_own_purchase(context->ledger, call, viewer.organisation);
+                    return show_own_purchase(context->ledger, context->indexes->subjects(), call,
+                                             viewer.organisation);
                 })});
     router.add({"GET",
                 "/v1/market/orders",

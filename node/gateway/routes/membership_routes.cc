@@ -17,6 +17,7 @@
 #include "node/gateway/routes/routes.h"
 #include "node/gateway/views/listing.h"
 #include "node/gateway/views/record_access.h"
+#include "node/index/candidates.h"
 #include "node/index/subjects.h"
 
 namespace sanquan::node {
@@ -111,6 +112,10 @@ Result<json::value> draft_json(const Chain& chain, const std::string& id,
 
 // The open ones that the viewer submitted, is to sign, or is named in.
 Result<Answer> list_drafts(const RouteContext& context, const Call& call, const Viewer& viewer) {
+    Candidates candidates(context.indexes->subjects());
+    candidates.keep({viewer.sees_everything
+                         ? candidates.filed("draft/", Facet::kOpen)
+                         : candidates.filed("draft/", Facet::kParty, viewer.organisation)});
     SANQUAN_TRY_ASSIGN(
         auto page,
         read_page(
@@ -127,7 +132,8 @@ Result<Answer> list_drafts(const RouteContext& context, const Call& call, const 
                 }
                 SANQUAN_TRY_ASSIGN(auto shown, draft_json(context.ledger.chain(), id, record));
                 return std::optional(std::move(shown));
-            }));
+            },
+            &candidates));
     return page_answer("drafts", std::move(page));
 }
 

@@ -11,6 +11,7 @@
 #include "node/gateway/views/bank_records.h"
 #include "node/gateway/views/grant_terms.h"
 #include "node/gateway/views/listing.h"
+#include "node/gateway/views/own_candidates.h"
 #include "node/gateway/views/record_access.h"
 #include "node/reports/proposal_words.h"
 
@@ -90,6 +91,10 @@ Result<Answer> list_records(const RouteContext& context, Call call, const Bytes&
         return fail(Code::kBadRequest,
                     "follow takes one payout file at a time; give its whole key");
     }
+    Candidates candidates(context.indexes->subjects());
+    if (viewer && (prefix == "order/" || prefix == "negotiation/")) {
+        SANQUAN_TRY(keep_own_trades(candidates, context.ledger, prefix, *viewer));
+    }
     SANQUAN_TRY_ASSIGN(auto page,
                        read_page(
                            context.ledger, call, prefix,
@@ -105,7 +110,8 @@ Result<Answer> list_records(const RouteContext& context, Call call, const Bytes&
                                                   records_json(context.ledger.chain(), state, call,
                                                                prefix + rest, value, viewer));
                                return std::optional(std::move(shown.front()));
-                           }));
+                           },
+                           &candidates));
     return page_answer("records", std::move(page));
 }
 

@@ -13,6 +13,7 @@
 #include "node/gateway/views/visible_journal.h"
 #include "node/gateway/views/reader_rows.h"
 #include "node/reports/reports.h"
+#include "node/reports/subjects/open_orders.h"
 #include "node/reports/subjects/selection.h"
 
 namespace sanquan::node {
@@ -68,8 +69,16 @@ Result<reports::Options> report_options(const Call& call, const ReadView& state)
 
 using Subjects = std::optional<SubjectIndex::Level>;
 
+bool locates_money(Report report) {
+    return report == reports::money || report == reports::reconciliation;
+}
+
 // The index knows the tasks of the present. Those of an earlier day come from a scan.
 Result<Subjects> subjects_for(const RouteContext& context, Report report, bool is_present) {
+    if (is_present && locates_money(report)) {
+        auto ready = context.indexes->subjects().open();
+        return ready ? Subjects(*std::move(ready)) : Subjects();
+    }
     if (!is_present || (report != reports::due && report != reports::waiting)) {
         return Subjects();
     }
@@ -82,10 +91,14 @@ Result<journal::Tables> make_tables(Report report, const reports::Source& whole,
     if (!subjects || subjects->state.height != whole.context.height) {
         return report(whole, options);
     }
+    if (locates_money(report)) {
+        return report(reports::subjects::with_open_orders(whole, subjects->read), options);
+    }
     if (report == reports::waiting) {
         options.party = whole.reader.organisation;
     }
-    SANQUAN_TRY_ASSIGN(const auto source, reports::subjects::narrow(whole, options, subjects->read));
+    SANQUAN_TRY_ASSIGN(const auto source,
+                       reports::subjects::narrow(whole, options, subjects->read));
     return report(source, options);
 }
 
@@ -94,7 +107,9 @@ Result<Answer> show_report(const RouteContext& context, const Call& call, const 
     const LedgerService& ledger = context.ledger;
     SANQUAN_TRY_ASSIGN(Period period, period_of(ledger, call));
     const bool has_end = call.parameter("at") || call.parameter("to") || call.parameter("day");
-    SANQUAN_TRY_ASSIGN(const Subjects subjects, subjects_for(context, report, !has_end || period.to.height == ledger.state().height));
+    SANQUAN_TRY_ASSIGN(
+        const Subjects subjects,
+        subjects_for(context, report, !has_end || period.to.height == ledger.state().height));
     const StateSnapshot now = subjects ? subjects->state : ledger.state();
     SANQUAN_TRY_ASSIGN(const auto options, report_options(call, *now.view));
     PastState past{now, [] { return Status(); }};
@@ -113,9 +128,10 @@ Result<Answer> show_report(const RouteContext& context, const Call& call, const 
     const auto scan = [&](ByteView prefix, const reports::RecordVisitor& visit) {
         return scan_records(ledger, context.indexes->history(), past, prefix, visit);
     };
-    auto tables = make_tables(report, {state, scan, contracts::question_context(block), rows, period.from,
-                          make_reader(now, viewer), &own},
-options, subjects);
+    auto tables = make_tables(report,
+                              {state, scan, contracts::question_context(block), rows, period.from,
+                               make_reader(now, viewer), &own},
+                              options, subjects);
     if (const Status complete = past.complete(); !complete) {
         tables = tl::unexpected(complete.error());
     }

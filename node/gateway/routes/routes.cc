@@ -4,6 +4,7 @@
 
 #include "ledger/base/number.h"
 #include "ledger/state/read_meter.h"
+#include "node/base/log.h"
 #include "node/gateway/http/problem.h"
 #include "node/gateway/routes/step_routes.h"
 #include "node/gateway/views/history_gap.h"
@@ -57,6 +58,13 @@ Answer answer_and_charge(const RouteContext& context, const Call& call, const Ma
     const ReadAllowance allowance(steps_max);
     const WalkDeadline deadline(call.stopping, AdmissionGate::Clock::now() + kHiddenWorkTimeMax);
     auto answer = handler(call, viewer);
+    // SECURITY: only the operator learns this number, because it includes records that the reader may not see.
+    if (log_enabled(LogLevel::kDebug)) {
+        log(LogLevel::kDebug, "records_read",
+            {{"reader", viewer ? viewer->organisation : std::string()},
+             {"target", call.target},
+             {"records", allowance.records()}});
+    }
     // A refusal may have read as much as an answer.
     const double sent =
         answer ? static_cast<double>(answer->body.size()) / kTextBytesPerByteRead : 0;

@@ -15,6 +15,7 @@
 #include "node/gateway/views/record_access.h"
 #include "node/gateway/views/statement_access.h"
 #include "node/gateway/views/stop_view.h"
+#include "node/index/candidates.h"
 
 namespace sanquan::node {
 namespace {
@@ -102,8 +103,13 @@ Result<Answer> list_statements(const RouteContext& context, const Call& call,
     };
     const auto subject = call.parameter("subject");
     const std::string prefix = subject ? "statement-of/" + *subject + '/' : "statement/";
-    SANQUAN_TRY_ASSIGN(
-        auto page, read_page(context.ledger, call, prefix, is_statement_id, is_readable, show_one));
+    Candidates candidates(context.indexes->subjects());
+    if (!subject) {
+        candidates.filter(prefix, Facet::kForm, call.parameter("form"));
+        candidates.filter(prefix, Facet::kParty, call.parameter("by"));
+    }
+    SANQUAN_TRY_ASSIGN(auto page, read_page(context.ledger, call, prefix, is_statement_id,
+                                            is_readable, show_one, &candidates));
     return page_answer("statements", std::move(page));
 }
 

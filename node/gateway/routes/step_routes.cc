@@ -25,6 +25,7 @@
 #include "node/gateway/views/asset_listings.h"
 #include "node/gateway/views/holding_view.h"
 #include "node/gateway/views/listing.h"
+#include "node/gateway/views/own_candidates.h"
 #include "node/gateway/views/present_time.h"
 #include "node/gateway/views/report_source.h"
 #include "node/gateway/views/series_view.h"
@@ -383,8 +384,16 @@ Result<Answer> list_cases(const RouteContext& context, const OfficeIds& offices,
         (cursor ? is_listing_cursor
                 : viewer.sees_everything ||
                       has_role(context.ledger.state(), viewer.organisation, wire::EXCHANGE));
+    Candidates candidates(context.indexes->subjects());
+    if (part == "seller") {
+        keep_sellers_assets(candidates, viewer.organisation);
+    } else if (reads_listings) {
+        candidates.filter("listing/", Facet::kStatus, std::to_string(wire::COMPLIANCE_CHECK));
+    } else {
+        SANQUAN_TRY(keep_office_cases(candidates, context.ledger, call, viewer.organisation));
+    }
     ReadableRecords records(context.ledger, call, reads_listings ? "listing/" : "asset/",
-                            is_public_record);
+                            is_public_record, &candidates);
     StepReader reader(context, call, records.state(), viewer);
     Page page{stamp_of(records.state()), {}, {}};
     while (page.items.size() < limit && page.scanned < kStepRecordsMax && !reader.is_spent()) {

@@ -9,6 +9,7 @@
 #include "ledger/codec/state_market.pb.h"
 #include "node/gateway/views/present_time.h"
 #include "node/gateway/views/readable_records.h"
+#include "node/index/candidates.h"
 
 namespace sanquan::node {
 
@@ -22,13 +23,18 @@ void add_offer_end(const ReadView& view, const std::string& negotiation,
     }
 }
 
-Result<boost::json::value> find_agreed_price(const LedgerService& ledger, const Call& call,
-                                             const std::string& listing, const std::string& buyer) {
+Result<boost::json::value> find_agreed_price(const LedgerService& ledger, SubjectIndex& index,
+                                             const Call& call, const std::string& listing,
+                                             const std::string& buyer) {
+    Candidates candidates(index);
+    candidates.filter("negotiation/", Facet::kParty, buyer);
     wire::NegotiationRecord read;
-    ReadableRecords own(ledger, call, "negotiation/",
-                        [&](const StateSnapshot&, const std::string&, const Bytes& value) {
-                            return read.ParseFromString(value) && read.consumer() == buyer;
-                        });
+    ReadableRecords own(
+        ledger, call, "negotiation/",
+        [&](const StateSnapshot&, const std::string&, const Bytes& value) {
+            return read.ParseFromString(value) && read.consumer() == buyer;
+        },
+        &candidates);
     const TimeMs now = present_time(own.state(), call);
     std::optional<Amount> lowest;
     boost::json::value agreed;

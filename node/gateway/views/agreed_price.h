@@ -6,6 +6,7 @@
 #include <string>
 
 #include "node/gateway/http/api_types.h"
+#include "node/index/subject_index.h"
 #include "node/ledger_service.h"
 
 namespace sanquan::node {
@@ -15,8 +16,9 @@ void add_offer_end(const ReadView& view, const std::string& negotiation,
                    boost::json::object& shown);
 
 // The lowest agreed price at which the buyer can still order the listing, or null. Fails as HiddenWork does.
-// The state has no list of a buyer's offers, so this passes over all negotiations. Call it on the ListThreads.
-Result<boost::json::value> find_agreed_price(const LedgerService& ledger, const Call& call,
-                                             const std::string& listing, const std::string& buyer);
+// Call it on the ListThreads.
+Result<boost::json::value> find_agreed_price(const LedgerService& ledger, SubjectIndex& index,
+                                             const Call& call, const std::string& listing,
+                                             const std::string& buyer);
 
 }  // namespace sanquan::node

@@ -17,8 +17,9 @@
 #include "ledger/codec/json_format.h"
 #include "node/gateway/http/problem.h"
 #include "node/gateway/views/asset_access.h"
+#include "node/gateway/views/readable_records.h"
+#include "node/index/candidates.h"
 #include "node/index/catalogue_entry.h"
-#include "node/index/state_range.h"
 
 namespace sanquan::node {
 namespace {
@@ -27,9 +28,7 @@ namespace json = boost::json;
 
 constexpr std::size_t kFingerprintBytes = 32;
 // BOUND: of the search for mere registrations. Those who have a title are found by key.
-constexpr std::size_t kSearchedAssetsMax = 200'000;
 constexpr std::size_t kContentMatchesMax = 100;
-constexpr std::size_t kSearchedAssetsPerToken = 2'000;
 
 // The best title comes first.
 enum class MatchRank : std::uint8_t { kOriginal, kPermitted, kRegistered, kEnded, kCopy };
@@ -64,39 +63,34 @@ void add_matching_edition(const ReadView& view, const std::string& code, ByteVie
     }
 }
 
-// Adds the assets whose present content it is, and returns how many assets it has read.
-std::size_t add_registrations_of(const LedgerService& ledger, ByteView digest,
-                                 const MaybeViewer& viewer, std::vector<std::string>& codes) {
-    const Bytes prefix = "asset/";
-    Bytes cursor;
-    std::size_t read = 0;
-    while (read < kSearchedAssetsMax && codes.size() < kContentMatchesMax) {
-        const StateRange range = read_range(ledger, prefix, cursor, kSearchedAssetsPerToken);
-        if (range.records.empty()) {
+// Adds the assets whose present content it is.
+Status add_registrations_of(const LedgerService& ledger, SubjectIndex& index, const Call& call,
+                            ByteView digest, const MaybeViewer& viewer,
+                            std::vector<std::string>& codes) {
+    Candidates candidates(index);
+    candidates.filter("asset/", Facet::kContent, to_hex(digest));
+    const auto matches = [&](const StateSnapshot& state, const std::string& code, const Bytes&) {
+        const auto asset = readable_asset(state, code, viewer);
+        return asset && asset->content() == digest;
+    };
+    ReadableRecords records(ledger, call, "asset/", matches, &candidates);
+    while (codes.size() < kContentMatchesMax) {
+        SANQUAN_TRY_ASSIGN(const auto record, records.next());
+        if (!record) {
             break;
         }
-        for (const auto& [key, value] : range.records) {
-            // Searching the bytes saves parsing nearly every record.
-            if (value.find(digest) == Bytes::npos || codes.size() >= kContentMatchesMax) {
-                continue;
-            }
-            std::string code = key.substr(prefix.size());
-            const auto asset = readable_asset(range.state, code, viewer);
-            if (asset && asset->content() == digest && std::ranges::count(codes, code) == 0) {
-                codes.push_back(std::move(code));
-            }
+        if (std::ranges::count(codes, record->rest) == 0) {
+            codes.push_back(record->rest);
         }
-        read += range.records.size();
-        cursor = range.records.back().first;
     }
-    return read;
+    return {};
 }
 
 }  // namespace
 
-Result<Answer> content_matches(const LedgerService& ledger, const std::string& hex,
+Result<Answer> content_matches(const LedgerService& ledger, SubjectIndex& index, const Call& call,
                                const MaybeViewer& viewer) {
-    const auto digest = from_hex(hex);
+    const auto digest = from_hex(call.value("digest"));
     if (!digest || digest->size() != kFingerprintBytes) {
         return fail(Code::kBadRequest, "digest: write 64 hexadecimal digits");
     }
@@ -104,7 +98,7 @@ Result<Answer> content_matches(const LedgerService& ledger, const std::string& h
     for (const auto& holder : contracts::holders_of(*ledger.state().view, *digest)) {
         codes.push_back(holder.asset());
     }
-    const std::size_t read = add_registrations_of(ledger, *digest, viewer, codes);
+    SANQUAN_TRY(add_registrations_of(ledger, index, call, *digest, viewer, codes));
     const StateSnapshot state = ledger.state();
     const ReadView& view = *state.view;
     const auto block = contracts::block_on(view, ledger.chain(), state.height.next(), state.time);
@@ -127,12 +121,8 @@ Result<Answer> content_matches(const LedgerService& ledger, const std::string& h
     for (auto& [rank, shown] : ranked) {
         matches.emplace_back(std::move(shown));
     }
-    Answer answer = json_answer(
-        stamp_of(state),
-        {{"matches", std::move(matches)},
-         {"left_off", read >= kSearchedAssetsMax || codes.size() >= kContentMatchesMax}});
-    answer.work = static_cast<double>(read) / kSearchedAssetsPerToken;
-    return answer;
+    return json_answer(stamp_of(state), {{"matches", std::move(matches)},
+                                         {"left_off", codes.size() >= kContentMatchesMax}});
 }
 
 }  // namespace sanquan::node

@@ -4,11 +4,12 @@
 #include <string>
 
 #include "node/gateway/views/viewer.h"
+#include "node/index/subject_index.h"
 
 namespace sanquan::node {
 
-// kBadRequest unless `hex` has 64 hexadecimal digits.
-Result<Answer> content_matches(const LedgerService& ledger, const std::string& hex,
+// kBadRequest unless the digest has 64 hexadecimal digits. Fails as HiddenWork does.
+Result<Answer> content_matches(const LedgerService& ledger, SubjectIndex& index, const Call& call,
                                const MaybeViewer& viewer);
 
 }  // namespace sanquan::node

@@ -85,7 +85,7 @@ CursorShape given_id(char letter) {
 
 Result<Page> read_page(const LedgerService& ledger, const Call& call, const std::string& prefix,
                        const CursorShape& shape, const IsReadable& is_readable,
-                       const ShowRecord& show) {
+                       const ShowRecord& show, Candidates* candidates) {
     SANQUAN_TRY_ASSIGN(const std::size_t limit, read_limit(call));
     if (const auto given = call.parameter("cursor"); given && !shape(*given)) {
         return tl::unexpected(bad_cursor());
@@ -93,7 +93,7 @@ Result<Page> read_page(const LedgerService& ledger, const Call& call, const std:
     if (call.parameter("at")) {
         return read_past_page(ledger, call, prefix, limit, is_readable, show);
     }
-    ReadableRecords records(ledger, call, prefix, is_readable);
+    ReadableRecords records(ledger, call, prefix, is_readable, candidates);
     Page page{stamp_of(records.state()), {}, {}};
     while (page.items.size() < limit && page.scanned < kScannedMax) {
         SANQUAN_TRY_ASSIGN(const auto record, records.next());

@@ -57,10 +57,10 @@ CursorShape given_id(char letter);
 // that fits little gives short pages. The page and its cursor depend on those records alone, and `show` gets no others.
 // kBadRequest (limit, a cursor without the shape), what ReadableRecords returns, and what `show` refuses.
 // With ?at=, the records and the state are those of that time, and `show` must leave out what was not readable then.
-// Only a route whose records are never erased may offer it.
+// Only a route whose records are never erased may offer it. The `candidates` are of the present, so it ignores them then.
 Result<Page> read_page(const LedgerService& ledger, const Call& call, const std::string& prefix,
                        const CursorShape& shape, const IsReadable& is_readable,
-                       const ShowRecord& show);
+                       const ShowRecord& show, Candidates* candidates = nullptr);
 
 // {name: items, next_cursor, stamp}, beside what `body` holds.
 Answer page_answer(const std::string& name, Page page, boost::json::object body = {});

@@ -123,11 +123,12 @@ class Holdings {
 
 }  // namespace
 
-Result<Answer> show_own_purchase(const LedgerService& ledger, const Call& call,
+Result<Answer> show_own_purchase(const LedgerService& ledger, SubjectIndex& index, const Call& call,
                                  const std::string& buyer) {
     const std::string& listing = call.value("id");
     // The price is read first. An order that uses it meanwhile then shows among the purchases.
-    SANQUAN_TRY_ASSIGN(boost::json::value agreed, find_agreed_price(ledger, call, listing, buyer));
+    SANQUAN_TRY_ASSIGN(boost::json::value agreed,
+                       find_agreed_price(ledger, index, call, listing, buyer));
     const Bytes prefix = keys::reference(buyer, "order", "");
     const auto [state, references] = read_range(ledger, prefix, {}, kOwnOrdersMax + 1);
     const auto offer = contracts::load<wire::ListingRecord>(*state.view, keys::listing(listing));

@@ -6,13 +6,14 @@
 #include <string>
 
 #include "node/gateway/http/api_types.h"
+#include "node/index/subject_index.h"
 #include "node/ledger_service.h"
 
 namespace sanquan::node {
 
 // The answer of /v1/market/listings/{id}/purchase. kNotFound; what find_agreed_price returns;
 // kMissingField if the buyer has too many orders to look through.
-Result<Answer> show_own_purchase(const LedgerService& ledger, const Call& call,
+Result<Answer> show_own_purchase(const LedgerService& ledger, SubjectIndex& index, const Call& call,
                                  const std::string& buyer);
 
 }  // namespace sanquan::node

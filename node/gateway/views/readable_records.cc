@@ -1,13 +1,17 @@
 #include "node/gateway/views/readable_records.h"
 
+#include <algorithm>
 #include <utility>
 
 #include "ledger/state/read_meter.h"
 #include "node/gateway/http/admission_gate.h"
+#include "node/index/candidates.h"
 
 namespace sanquan::node {
 namespace {
 
+// Ranges double, so that a short page reads little.
+constexpr std::size_t kRecordsOfFirstRange = 32;
 constexpr std::size_t kRecordsPerRange = 500;
 // A hundred records cost a token. The meter counts them, because it also charges a request that fails.
 constexpr auto kBytesPerHiddenRecord = static_cast<std::uint64_t>(kReadBytesPerToken / 100);
@@ -36,27 +40,51 @@ Status HiddenWork::pass_over() const {
 }
 
 ReadableRecords::ReadableRecords(const LedgerService& ledger, const Call& call, std::string prefix,
-                                 IsReadable is_readable)
+                                 IsReadable is_readable, Candidates* candidates)
     : ledger_(ledger),
       prefix_(std::move(prefix)),
       is_readable_(std::move(is_readable)),
       hidden_(call),
-      range_(read_range(ledger, prefix_, key_of_cursor(call, prefix_), kRecordsPerRange)) {}
+      candidates_(candidates != nullptr && candidates->narrows() ? candidates : nullptr),
+      last_candidate_(call.parameter("cursor").value_or("")),
+      range_limit_(kRecordsOfFirstRange),
+      range_(candidates_ != nullptr
+                 ? StateRange{*candidates_->state(), {}}
+                 : read_range(ledger, prefix_, key_of_cursor(call, prefix_), range_limit_)) {}
+
+Result<std::optional<ReadableRecords::Record>> ReadableRecords::next_candidate() {
+    while (true) {
+        SANQUAN_TRY_ASSIGN(auto id, candidates_->after(last_candidate_));
+        if (!id) {
+            return std::optional<Record>();
+        }
+        last_candidate_ = *id;
+        if (auto value = range_.state.view->get(prefix_ + *id);
+            value && is_readable_(range_.state, *id, *value)) {
+            return std::optional(Record{*std::move(id), *std::move(value)});
+        }
+        SANQUAN_TRY(hidden_.pass_over());
+    }
+}
 
 // A state that the ledger has outrun can only be read key by key. Ending the page here would tell where a range ends,
 // so the newest state supplies the keys. The page then lacks only records that were erased meanwhile.
 void ReadableRecords::read_on() {
     const Bytes last = range_.records.back().first;
-    auto more = range_.state.scan(prefix_, last, kRecordsPerRange);
+    range_limit_ = std::min(2 * range_limit_, kRecordsPerRange);
+    auto more = range_.state.scan(prefix_, last, range_limit_);
     is_outrun_ = !more;
     range_.records =
-        more ? *std::move(more) : read_range(ledger_, prefix_, last, kRecordsPerRange).records;
+        more ? *std::move(more) : read_range(ledger_, prefix_, last, range_limit_).records;
     position_ = 0;
 }
 
 Result<std::optional<ReadableRecords::Record>> ReadableRecords::next() {
+    if (candidates_ != nullptr) {
+        return next_candidate();
+    }
     while (true) {
-        if (position_ == kRecordsPerRange) {
+        if (position_ == range_limit_) {
             read_on();
         }
         if (position_ == range_.records.size()) {

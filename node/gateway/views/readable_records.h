@@ -17,6 +17,8 @@
 
 namespace sanquan::node {
 
+class Candidates;
+
 // BOUND: how long one request may pass over records or rows.
 constexpr auto kHiddenWorkTimeMax = std::chrono::seconds(30);
 
@@ -50,9 +52,9 @@ class ReadableRecords {
         Bytes value;
     };
 
-    // Starts after the call's ?cursor=.
+    // Starts after the call's ?cursor=. With `candidates`, which must outlive it, it reads no other records.
     ReadableRecords(const LedgerService& ledger, const Call& call, std::string prefix,
-                    IsReadable is_readable);
+                    IsReadable is_readable, Candidates* candidates = nullptr);
 
     // The state of all the records, however far the ledger moves on meanwhile.
     [[nodiscard]] const StateSnapshot& state() const { return range_.state; }
@@ -61,11 +63,15 @@ class ReadableRecords {
 
   private:
     void read_on();
+    Result<std::optional<Record>> next_candidate();
 
     const LedgerService& ledger_;
     const std::string prefix_;
     const IsReadable is_readable_;
     const HiddenWork hidden_;
+    Candidates* const candidates_;  // null unless they narrow
+    std::string last_candidate_;
+    std::size_t range_limit_;
     StateRange range_;
     std::size_t position_ = 0;  // in the range's records
     bool is_outrun_ = false;    // the range's records come from a later state

@@ -13,6 +13,7 @@
 #include "ledger/crypto/digest.h"
 #include "ledger/model/asset_code.h"
 #include "ledger/model/state_keys.h"
+#include "node/reports/record_texts.h"
 
 namespace sanquan::node {
 namespace {
@@ -164,28 +165,8 @@ bool has_role(const StateSnapshot& state, const std::string& organisation, wire:
 }
 
 bool names(const google::protobuf::Message& message, const std::string& organisation) {
-    using google::protobuf::FieldDescriptor;
-    const auto& reflection = *message.GetReflection();
-    std::vector<const FieldDescriptor*> fields;
-    reflection.ListFields(message, &fields);
-    for (const FieldDescriptor* field : fields) {
-        const int count = field->is_repeated() ? reflection.FieldSize(message, field) : 1;
-        for (int i = 0; i < count; ++i) {
-            if (field->cpp_type() == FieldDescriptor::CPPTYPE_MESSAGE) {
-                if (names(field->is_repeated() ? reflection.GetRepeatedMessage(message, field, i)
-                                               : reflection.GetMessage(message, field),
-                          organisation)) {
-                    return true;
-                }
-            } else if (field->type() == FieldDescriptor::TYPE_STRING &&
-                       (field->is_repeated()
-                            ? reflection.GetRepeatedString(message, field, i)
-                            : reflection.GetString(message, field)) == organisation) {
-                return true;
-            }
-        }
-    }
-    return false;
+    return reports::any_text(message,
+                             [&](const std::string& text) { return text == organisation; });
 }
 
 }  // namespace sanquan::node

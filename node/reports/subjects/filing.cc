@@ -36,6 +36,7 @@
 #include "ledger/model/state_keys.h"
 #include "node/reports/bank/accounts.h"
 #include "node/reports/subjects/filer.h"
+#include "node/reports/subjects/page_filing.h"
 
 namespace sanquan::reports::subjects {
 namespace {
@@ -148,7 +149,8 @@ void file_for_offices(Filer& filer, const wire::AssetRecord& asset) {
     if (!asset.derived()) {
         return;
     }
-    const auto made = or_blank(peek<wire::DerivationRecord>(filer.state, keys::derivation(filer.id)));
+    const auto made =
+        or_blank(peek<wire::DerivationRecord>(filer.state, keys::derivation(filer.id)));
     for (const std::string& sector : made->foreign_sectors()) {
         const wire::ReviewMark* mark = contracts::find_review(asset, wire::SECTOR_REVIEW, sector);
         filer.add(list(kSector, sector), from(mark == nullptr ? 0 : mark->valid_until_ms()));
@@ -158,9 +160,9 @@ void file_for_offices(Filer& filer, const wire::AssetRecord& asset) {
 void file_asset(Filer& filer, const wire::AssetRecord& asset) {
     const std::string& code = filer.id;
     for (const wire::OwnershipShare& owner : asset.owners()) {
-        filer.tell(owner.organisation(), {},
-                   list(kOwners, code) + list(kUsers, code) + list(kSources, code) +
-                       list(kCopies, code));
+        filer.tell(
+            owner.organisation(), {},
+            list(kOwners, code) + list(kUsers, code) + list(kSources, code) + list(kCopies, code));
     }
     filer.tell(asset.responsible_officer(), {}, list(kUsers, code));
     if (contracts::has_ended(asset.status())) {
@@ -266,7 +268,8 @@ void file_series(Filer& filer, const wire::SeriesRecord& series) {
 
 void file_edition(Filer& filer, const wire::EditionRecord& edition) {
     if (edition.replaces() != 0 || edition.status() == wire::EDITION_STOPPED) {
-        filer.add(list(kDue), while_news(std::max(edition.published_ms(), edition.stop().time_ms())),
+        filer.add(list(kDue),
+                  while_news(std::max(edition.published_ms(), edition.stop().time_ms())),
                   market_of(filer.first()));
     }
 }
@@ -507,6 +510,7 @@ Entries entries_of(const ReadView& state, const Bytes& key) {
     }
     Filer filer{state, key.substr(table->prefix.size())};
     table->file(filer, *value);
+    file_for_pages(filer, table->prefix, *value);
     return std::move(filer.entries);
 }
 

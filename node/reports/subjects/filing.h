@@ -12,7 +12,7 @@
 namespace sanquan::reports::subjects {
 
 // Raise it with every change to the entries, so that nodes build their lists again.
-inline constexpr ByteView kFilingVersion = "1";
+inline constexpr ByteView kFilingVersion = "2";
 
 // The prefixes of the tables that make entries, in key order.
 const std::vector<ByteView>& filed_prefixes();

@@ -29,7 +29,7 @@ enum class Shelf : char {
     kParty = 'p',
     kRights = 'h',
     kPurchases = 'b',  // delivered orders
-    kStock = 'm',    // a seller's open listings, and the files that it cannot deliver
+    kStock = 'm',      // a seller's open listings, and the files that it cannot deliver
     // By asset.
     kOwners = 'o',
     kUsers = 'u',     // its open listings, operators and open statements
@@ -37,6 +37,7 @@ enum class Shelf : char {
     kCopies = 'k',    // its contents and twins
     kLicences = 'l',  // all its grants
     kDeliveries = 'y',
+    kPages = 'P',   // see page_filing.h
     kRecord = 'r',  // no list: it leads to the one record with this key
 };
 

@@ -107,8 +107,9 @@ TEST_CASE("pages are the same with and without hidden records", "[gateway][listi
             CHECK(pages_of(crowded, who, target) == expected);
         }
     }
-    // A filter that fits nothing still ends its page early, for a reader of all those records.
-    const auto filtered = crowded.get("X-IA", "/v1/assets?owner=X-NOBODY");
+    CHECK_FALSE(crowded.get("X-IA", "/v1/assets?owner=X-NOBODY").contains("next_cursor"));
+    // A filter without an index still ends its page early, for a reader of all those records.
+    const auto filtered = crowded.get("X-IA", "/v1/assets?owner=");
     CHECK(filtered.at("next_cursor").as_string() == numbered_asset(5'000));
 }
 

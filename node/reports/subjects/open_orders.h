@@ -1,0 +1,12 @@
+// Spares the reports about money the orders that have ended. Called by the gateway; pure.
+#pragma once
+
+#include "node/reports/source.h"
+#include "node/reports/subjects/lists.h"
+
+namespace sanquan::reports::subjects {
+
+// A source whose scan of the orders may leave out settled and refunded ones. `whole` and `read` must outlive it.
+Source with_open_orders(const Source& whole, const ReadEntries& read);
+
+}  // namespace sanquan::reports::subjects

@@ -1,0 +1,71 @@
+"""How the work of every GET route grows with the ledger. It counts records, so a busy machine changes nothing."""
+
+import dataclasses
+import pathlib
+import re
+
+from large_market import LargeMarket
+from market_questions import READERS, Reader, questions
+from network import Network, expect
+
+PARTIES, FEW_DEALS, MANY_DEALS = 40, 300, 2_400
+# A request may read this much more for each byte of its answer, and a few records besides.
+GROWTH_MAX, RECORDS_BESIDES = 2, 100
+
+# These add up all that their reader may see, so they may grow as the ledger does, and no faster.
+TOTALS = re.compile(r"""
+    \w+\ /v1/reports/(catalogue|targets|scorecard|disclosure)$
+  | (exchange|regulator)\ /v1/(reports/market-(day|trend)$|books/(month|invoices)\?)
+""", re.VERBOSE)
+UNCOUNTED = ("/readyz", "/healthz", "/metrics")  # They answer from memory.
+
+
+@dataclasses.dataclass
+class Cost:
+    records: int
+    answer_bytes: int
+
+
+def measure(market: LargeMarket) -> dict[str, Cost]:
+    """The cost of each reader's second request. The first one may bring an index up to date."""
+    node, costs = market.network.nodes[0], {}
+    readers = {name: Reader(market.network, who) for name, who in READERS.items()}
+    sizes = {}
+    for route, targets in questions(market).items():
+        for target in targets:
+            for name, reader in readers.items():
+                reader.get(target)
+                answer = reader.get(target)
+                expect(f"{target} answers the {name}, or refuses it: {answer.body[:300]!r}", answer.status in (200, 403, 404))
+                if route not in UNCOUNTED:
+                    sizes[name, target, route if route == "/v1/alert-cases/{id}" else target] = len(answer.body)
+    lines = re.findall(r'records_read reader=(\S+) target="?([^"\s]+)"? records=(\d+)', node.log())
+    read = {(who, target): int(records) for who, target, records in lines}
+    for (name, target, label), size in sizes.items():
+        costs[f"{name} {label}"] = Cost(read[READERS[name], target], size)
+    return costs
+
+
+def grows_too_fast(before: Cost, after: Cost, *, is_total: bool = False) -> bool:
+    answer_growth = MANY_DEALS / FEW_DEALS if is_total else max(1, after.answer_bytes / max(1, before.answer_bytes))
+    return after.records > GROWTH_MAX * answer_growth * before.records + RECORDS_BESIDES
+
+
+def records_read(bin_dir: pathlib.Path) -> None:
+    """With eight times the deals, no GET route reads many more records, unless its answer has grown too."""
+    with Network(bin_dir, kind="demo", flags=("--policy", "yunnan")) as network:
+        network.nodes[0].edit('level = "info"', 'level = "debug"')
+        network.start()
+        market = LargeMarket(network, parties=PARTIES)
+        market.grow(FEW_DEALS)
+        few = measure(market)
+        market.grow(MANY_DEALS)
+        many = measure(market)
+    census = "regulator /v1/reports/catalogue"
+    expect("the count notices a route that reads every asset", grows_too_fast(few[census], many[census]))
+    growing = [f"{request}: {few[request]}, then {many[request]}" for request in few
+               if grows_too_fast(few[request], many[request], is_total=bool(TOTALS.match(request)))]
+    expect("no request grows faster than its answer, but these do:\n" + "\n".join(growing), not growing)
+
+
+CASES = [records_read]
