@@ -11,6 +11,7 @@
 #include "client/lib/lost_history.h"
 #include "client/mirror/feed.h"
 #include "client/mirror/store.h"
+#include "client/support/patience.h"
 #include "client/support/job_success.h"
 #include "client/support/reader.h"
 #include "client/support/visible.h"
@@ -62,7 +63,7 @@ class Follower {
         constexpr std::array kOutages{Code::kIo, Code::kUnreachable, Code::kStopping,
                                       Code::kNotFound, Code::kTimeout};
         const bool is_indexing = error.context.find("the journal has reached") != std::string::npos;
-        return error.code == Code::kRateLimited || is_indexing ||
+        return error.code == Code::kRateLimited || is_indexing || awaits_task_index(error) ||
                (has_started_ && !settings_.once &&
                 (std::ranges::count(kOutages, error.code) > 0 ||
                  client::awaits_lagging_node(error)));

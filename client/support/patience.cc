@@ -24,8 +24,13 @@ Poll::Clock::duration Poll::pause_after(Clock::duration elapsed) const {
                     patience_ - elapsed);
 }
 
+bool awaits_task_index(const Error& error) {
+    return error.code == Code::kTimeout && error.context.find("index of tasks") != std::string::npos;
+}
+
 bool Patience::allows_retry(const Error& error, Clock::time_point now) {
-    const bool is_busy = error.code == Code::kRateLimited || error.code == Code::kPoolFull;
+    const bool is_busy = error.code == Code::kRateLimited || error.code == Code::kPoolFull ||
+                         awaits_task_index(error);
     if (!is_busy && (progress_ == nullptr || error.code != Code::kTimeout)) {
         return false;
     }

@@ -49,6 +49,9 @@ class Poll {
     Clock::duration pause_max_;
 };
 
+// Whether the node turned a question away because it is building its index of tasks, as it does once after an upgrade.
+bool awaits_task_index(const Error& error);
+
 // Decides whether one failed request is worth repeating.
 class Patience {
   public:

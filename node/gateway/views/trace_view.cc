@@ -153,7 +153,7 @@ void add_traced_deals(const reports::Source& source, const TracedStake& stake, j
 }  // namespace
 
 Result<Answer> trace_answer(const LedgerService& ledger, const HistoryIndex& all,
-                            const Call& call, const MaybeViewer& viewer) {
+                            SubjectIndex& subjects, const Call& call, const MaybeViewer& viewer) {
     const std::string& code = call.value("code");
     const StateSnapshot state = ledger.state();
     SANQUAN_TRY_ASSIGN(const auto asset, readable_asset(state, code, viewer));
@@ -191,7 +191,7 @@ Result<Answer> trace_answer(const LedgerService& ledger, const HistoryIndex& all
         const reports::Source source{
             *state.view, scan, now, rows, Height{1}, make_reader(state, *viewer), &own};
         add_traced_deals(source, stake, body);
-        holders.add_deletions(source, body);
+        holders.add_deletions(source, subjects, body);
         work += rows.work();
     }
     Answer answer = json_answer(stamp_of(state), std::move(body));

@@ -2,12 +2,13 @@
 #pragma once
 
 #include "node/gateway/views/viewer.h"
+#include "node/index/subject_index.h"
 #include "node/index/history_index.h"
 
 namespace sanquan::node {
 
 // `all` is the unfiltered journal. The codes of readable_asset.
 Result<Answer> trace_answer(const LedgerService& ledger, const HistoryIndex& all,
-                            const Call& call, const MaybeViewer& viewer);
+                            SubjectIndex& subjects, const Call& call, const MaybeViewer& viewer);
 
 }  // namespace sanquan::node

@@ -136,10 +136,7 @@ class Selection {
     std::vector<std::string> owned_;
 };
 
-}  // namespace
-
-Result<Source> narrow(const Source& whole, const Options& options, const ReadEntries& read) {
-    SANQUAN_TRY_ASSIGN(SelectedKeys gathered, Selection(whole, options, read).gather());
+Source with_only(const Source& whole, SelectedKeys gathered) {
     Source source = whole;
     source.scan = [selected = std::make_shared<const SelectedKeys>(std::move(gathered)),
                    state = &whole.state,
@@ -156,6 +153,24 @@ Result<Source> narrow(const Source& whole, const Options& options, const ReadEnt
         return Status();
     };
     return source;
+}
+
+}  // namespace
+
+Result<Source> narrow(const Source& whole, const Options& options, const ReadEntries& read) {
+    SANQUAN_TRY_ASSIGN(SelectedKeys gathered, Selection(whole, options, read).gather());
+    return with_only(whole, std::move(gathered));
+}
+
+Result<Source> narrow_to_holders(const Source& whole, const std::vector<std::string>& assets, const ReadEntries& read) {
+    SelectedKeys gathered;
+    const auto keep = [&](ByteView record, ByteView /*leads*/) { gathered.emplace(record); };
+    for (const std::string& code : assets) {
+        for (const Shelf shelf : {Shelf::kLicences, Shelf::kDeliveries}) {
+            SANQUAN_TRY(visit_current(read, list(shelf, code), {}, keep));
+        }
+    }
+    return with_only(whole, std::move(gathered));
 }
 
 }  // namespace sanquan::reports::subjects
