@@ -12,6 +12,7 @@
 #include "contracts/core/explain.h"
 #include "contracts/core/operations.h"
 #include "contracts/odrl/odrl.h"
+#include "contracts/policy/provision.h"
 #include "contracts/rights/asset_records.h"
 #include "contracts/rights/asset_rules.h"
 #include "contracts/rights/grant_chain.h"
@@ -97,6 +98,7 @@ Verdict check_input(const wire::AggregateAssets& operation, const wire::Aggregat
     }
     SANQUAN_TRY_PASS(may_act_under(view, context, input.grant(), context.sender, input.asset(),
                                    wire::AGGREGATE));
+    SANQUAN_TRY_PASS(require_present_entrusting(view, context, input));
     SANQUAN_TRY_PASS(check_classes(operation.output(), input, asset));
     return check_licence(operation, input, view);
 }

@@ -7,6 +7,7 @@
 #include "contracts/core/explain.h"
 #include "contracts/core/operations.h"
 #include "contracts/odrl/odrl.h"
+#include "contracts/policy/provision.h"
 #include "contracts/rights/asset_records.h"
 #include "contracts/rights/asset_rules.h"
 #include "contracts/rights/content_verdicts.h"
@@ -70,6 +71,7 @@ Verdict may_renew(const wire::AmendAsset& operation, const Context& context, con
     }
     SANQUAN_TRY_PASS(may_act_under(view, context, source.grant(), context.sender, source.asset(),
                                    wire::AGGREGATE));
+    SANQUAN_TRY_PASS(require_present_entrusting(view, context, source));
     const auto grant = load_existing<wire::GrantRecord>(view, keys::grant(source.grant()));
     if (within(derivation.constraints(), grant.constraints()) != Truth::kTrue) {
         return refuse(Code::kOutputLicenceWidened,

@@ -1,7 +1,7 @@
 #include "contracts/policy/provision.h"
 
 #include <algorithm>
-#include <array>
+#include <initializer_list>
 #include <set>
 
 #include "contracts/core/checks.h"
@@ -62,9 +62,15 @@ void read_entrusting_terms(const wire::MakeStatement& terms, Provision& provisio
     }
 }
 
+bool statements_differ(const wire::StatementRecord& one, const wire::StatementRecord& other,
+                       std::initializer_list<std::string_view> fields) {
+    return std::ranges::any_of(fields, [&](std::string_view field) {
+        return statement_value(one.terms(), field) != statement_value(other.terms(), field);
+    });
+}
+
 void find_entrusting_grants(const ReadView& view, const Context& context,
                             const wire::StatementRecord& statement, Provision& provision) {
-    constexpr std::array kGrantedFields = {"share", "minimum-price", "term"};
     provision.in_force = false;
     provision.awaits_grant = true;
     const auto held = or_blank(peek<tables::Right>(view, statement.asset(), provision.platform));
@@ -77,10 +83,8 @@ void find_entrusting_grants(const ReadView& view, const Context& context,
         if (chain_in_force(view, context, term_chain(view, *id)).passed()) {
             provision.grant = *id;
             provision.in_force = true;
-            provision.awaits_grant = std::ranges::any_of(kGrantedFields, [&](const char* field) {
-                return statement_value(basis->terms(), field) !=
-                       statement_value(statement.terms(), field);
-            });
+            provision.awaits_grant =
+                statements_differ(*basis, statement, {"share", "minimum-price", "term"});
             return;
         }
         if (provision.former_grant.empty()) {
@@ -163,6 +167,25 @@ std::optional<wire::StatementRecord> entrusting_behind(const ReadView& view,
         basis.reset();
     }
     return basis;
+}
+
+Verdict require_present_entrusting(const ReadView& view, const Context& context,
+                                   const wire::AggregationInput& source) {
+    const auto basis = context.has(Change::kEntrusting)
+                           ? entrusting_behind(view, context.sender, source.grant())
+                           : std::nullopt;
+    if (!basis || is_live(statement_status(view, context.time, *basis))) {
+        return kPass;
+    }
+    const auto present = find_provision(view, context, source.asset());
+    if (!present || present->platform != context.sender || present->grant.empty() ||
+        !statements_differ(*basis, *entrusting_behind(view, context.sender, present->grant),
+                           {"share", "minimum-price"})) {
+        return kPass;
+    }
+    return refuse(Code::kEntrustingReplaced,
+                  {fact("input", source.asset()), fact("grant", source.grant())},
+                  {fact("grant", present->grant)});
 }
 
 wire::GrantRight entrusting_grant(const ReadView& view, const Context& context,

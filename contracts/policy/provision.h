@@ -93,4 +93,8 @@ Verdict may_receive(const ReadView& view, const Context& context, std::string_vi
 // Whether the owners gave this licence themselves, and for nothing.
 bool is_owners_gift(const ReadView& view, std::string_view grant);
 
+// Passes unless the owners have since entrusted the source to the sender for another share or minimum price: kEntrustingReplaced.
+Verdict require_present_entrusting(const ReadView& view, const Context& context,
+                                   const wire::AggregationInput& source);
+
 }  // namespace sanquan::contracts

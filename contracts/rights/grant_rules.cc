@@ -54,6 +54,12 @@ Verdict in_force(const ReadView& view, const Context& context, const GrantLink& 
     if (link.record->right() != wire::OPERATION_MANAGEMENT || link.record->franchise() == running) {
         return kPass;
     }
+    if (running.empty() && context.has(Change::kEntrusting)) {
+        const auto own = peek_existing<tables::Franchise>(view, link.record->franchise());
+        if (!own->exclusive() && context.time.value < own->valid_until_ms()) {
+            return kPass;
+        }
+    }
     return refuse(Code::kFranchiseRequired,
                   {fact("grant", link.id), fact("rests_on", link.record->franchise()),
                    fact("franchise_now", running.empty() ? "none" : running)});

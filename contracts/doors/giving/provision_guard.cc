@@ -15,9 +15,11 @@
 #include "contracts/rights/asset_records.h"
 #include "contracts/rights/asset_rules.h"
 #include "contracts/rights/channels.h"
+#include "contracts/rights/grant_chain.h"
 #include "contracts/rights/single_share.h"
 #include "contracts/tenders/franchises.h"
 #include "ledger/codec/state_market.pb.h"
+#include "ledger/model/asset_code.h"
 
 namespace sanquan::contracts::giving_door {
 namespace {
@@ -222,6 +224,22 @@ std::string ask_for_single_share(const ReadView& view, const Context& context,
     return statement ? statement->id() : std::string();
 }
 
+// An entrusting also ends with a franchise that is not exclusive, which other grants outlast.
+void tie_to_franchise(Passage& passage, std::string_view id) {
+    Overlay& overlay = passage.overlay;
+    auto grant = load_existing<wire::GrantRecord>(overlay, keys::grant(id));
+    if (!grant.franchise().empty() || !entrusting_behind(overlay, grant.holder(), id)) {
+        return;
+    }
+    if (!grant.parent().empty()) {
+        grant.set_franchise(peek_term(overlay, grant.parent())->franchise());
+    } else if (const auto own = running_franchise_of(overlay, passage.context,
+                                                     sector_of(grant.asset()), grant.holder())) {
+        grant.set_franchise(own->id);
+    }
+    store(overlay, keys::grant(id), grant);
+}
+
 Verdict note_single_share(Passage& passage, const Written<wire::GrantRecord>& written) {
     if (written.before || !written.after || written.after->right() != wire::OPERATION_MANAGEMENT) {
         return kPass;
@@ -230,6 +248,7 @@ Verdict note_single_share(Passage& passage, const Written<wire::GrantRecord>& wr
         ask_for_single_share(passage.overlay, passage.context, *written.after);
     if (!statement.empty()) {
         mark_single_share(passage.overlay, written.after->holder(), written.id, statement);
+        tie_to_franchise(passage, written.id);
     }
     return kPass;
 }

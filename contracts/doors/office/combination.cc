@@ -169,7 +169,10 @@ Verdict count_order(Passage& passage, const Written<wire::OrderRecord>& order) {
 Verdict count_grant(Passage& passage, const Written<wire::GrantRecord>& grant) {
     // An order was counted when it was placed, and a franchise is the decision that one company shall operate a whole sector.
     if (grant.before || !grant.after || !grant.after->order().empty() ||
-        !grant.after->franchise().empty() || !counts_datasets(passage)) {
+        (!grant.after->franchise().empty() &&
+         peek_existing<tables::Franchise>(passage.overlay, grant.after->franchise())
+             ->exclusive()) ||
+        !counts_datasets(passage)) {
         return kPass;
     }
     const std::string& holder = grant.after->holder();

@@ -19,6 +19,7 @@
 #include "contracts/market/orders/order_terms.h"
 #include "contracts/odrl/odrl.h"
 #include "contracts/policy/api_routes.h"
+#include "contracts/policy/provision.h"
 #include "contracts/rights/asset_records.h"
 #include "contracts/rights/asset_rules.h"
 #include "contracts/rights/least_call_price.h"
@@ -218,6 +219,11 @@ Verdict CreateListingContract::check(const Preflighted<Operation>& stage, const 
     }
     if (operation.split_size() != 0) {
         SANQUAN_TRY_PASS(check_payees(view, context, operation));
+    }
+    if (asset->derived() && context.has(Change::kEntrusting)) {
+        for (const wire::AggregationInput& source : sources_of_asset(view, operation.asset())) {
+            SANQUAN_TRY_PASS(require_present_entrusting(view, context, source));
+        }
     }
     SANQUAN_TRY_PASS(check_fair_split(view, context, operation, context.sender, operation.price()));
     if (operation.has_calls()) {
