@@ -10,9 +10,21 @@
 #include "contracts/core/running_periods.h"
 #include "contracts/rights/asset_rules.h"
 #include "ledger/model/asset_code.h"
+#include "ledger/model/day_span.h"
 #include "ledger/model/state_keys.h"
 
 namespace sanquan::reports {
+namespace {
+
+// Every series carries the flag, even a yearly one. Ledgers with earlier rules keep their released figures.
+bool counts_as_real_time(const Source& source, const wire::Dataset& dataset) {
+    const std::string& frequency = dataset.accrual_periodicity();
+    return dataset.real_time() && (!source.context.has(contracts::Change::kProvision) ||
+                                   frequency.empty() || frequency.starts_with("R/PT") ||
+                                   frequency == "R/P1D" || frequency == kWorkingDaysFrequency);
+}
+
+}  // namespace
 
 Result<std::map<std::string, Datasets>> count_datasets(const Source& source,
                                                        const std::set<std::string>& punctual) {
@@ -34,7 +46,7 @@ Result<std::map<std::string, Datasets>> count_datasets(const Source& source,
         }
         ++sector.active;
         const auto entry = contracts::load<wire::DatasetRecord>(source.state, keys::dataset(code));
-        if (entry && entry->dataset().real_time()) {
+        if (entry && counts_as_real_time(source, entry->dataset())) {
             ++sector.real_time;
             sector.punctual += punctual.count(code);
             sector.collected += contracts::exists(source.state, keys::collection(code)) ? 1U : 0U;
