@@ -4185,7 +4185,7 @@ components:
         inspections_v2: {$ref: "#/components/schemas/FileInspections", description: "In place of `inspections`, if the file must be compared by the signed layout"}
         withdrawal: {type: array, items: {$ref: "#/components/schemas/Operation"}, description: "For its provider, of a single dataset: what to sign to withdraw it"}
         entrusting: {$ref: "#/components/schemas/Entrusting"}
-        renewal: {type: array, items: {$ref: "#/components/schemas/Operation"}, description: "For its provider, after a lapse: what to sign to entrust it to the successor"}
+        renewal: {type: array, items: {$ref: "#/components/schemas/Operation"}, description: "For its provider: what to sign to entrust it to the successor"}
         ending: {$ref: "#/components/schemas/EntrustingEnd", description: "For its provider, of a single dataset"}
     Entrusting:
       type: object
@@ -4199,7 +4199,7 @@ components:
         price_min: {$ref: "#/components/schemas/Money"}
         grant: {type: string, description: "The platform's, while it is in force"}
         until_ms: {$ref: "#/components/schemas/Number64", description: "The end of that grant"}
-        successor: {type: string, description: "After a lapse: the platform that can operate the data now"}
+        successor: {type: string, description: "The platform that can get a new term: after a lapse, or in the second half of its present one"}
         successor_name: {$ref: "#/components/schemas/Text"}
     EntrustingEnd:
       description: What a withdrawal of entrusted data would affect

@@ -48,8 +48,9 @@ void EntrustingDuties::note(const wire::StatementRecord& statement) {
     const auto grant = contracts::peek_term(agenda_.state, provision->grant);
     const Bytes key = keys::grant(provision->grant);
     if (const auto end_ms = grant->valid_until_ms(); agenda_.ends_soon(end_ms)) {
-        count(Duty::kEntrustingEnds, office, {key, platform, {}, end_ms});
-        count(Duty::kEntrustingEnds, platform, {key, office, {}, end_ms, " --received"});
+        count(Duty::kEntrustingEnds, office,
+              {key, platform, {}, end_ms, successor.empty() ? "--list" : "--entrust --again"});
+        count(Duty::kEntrustingEnds, platform, {key, office, {}, end_ms, "--list --received"});
     }
     if (agenda_.party_in_question() == platform && agenda_.is_news(grant->granted_ms())) {
         count(Duty::kDataEntrusted, platform, {key, office});

@@ -69,6 +69,25 @@ paper lake-weather consent --of asset/Guests --person 'all guests'
 for product in Stays Check; do paper platform-company consent --of asset/$product --person 'all guests'; done
 list stays.csv
 list --api Check
+
+printf 'spot,visitors\nLake,11\n' > Spots.csv
+printf 'area,visitors\nall,11\n' > Visits.csv
+entrust() { sanquan provide Spots.csv --entrust --platform platform-company --sector Tourism "$@" --yes --as lake-weather; }
+entrust --share 30% --source public
+decide sector-authority Spots --wait
+entrust
+refuses 'not on offer' sanquan fetch Spots -o raw.csv --as lake-ferry
+says "above the sector's ceiling" sell Visits.csv --from Spots --price 2,000.00:CNY --term 30d --dry-run
+sell Visits.csv --from Spots "${terms[@]}"
+decide sector-authority Visits --wait
+decide secrecy-authority Visits
+list Visits.csv
+entrust --share 40%
+says 'paid to.*Lake Weather.* 40.00%' sell Visits.csv
+list Visits.csv
+sanquan provide --withdraw Spots --yes --as lake-weather
+entrust --again
+says 'on sale' sell Visits.csv
 """
 
 

@@ -38,7 +38,8 @@ class CaseSession {
     Status run() {
         SANQUAN_TRY_ASSIGN(const OfficerAnswer named, named_answer());
         SANQUAN_TRY_ASSIGN(queue_, await_cases(context_, ledger_, flags_));
-        if (queue_.cases.empty() && flags_.names.empty() && !flags_.refuse) {
+        const bool may_entrust = flags_.names.empty() && !flags_.refuse;
+        if (queue_.cases.empty() && may_entrust) {
             SANQUAN_TRY_ASSIGN(const bool was_offered,
                                offer_entrusting_again(context_, ledger_, flags_));
             if (was_offered) {
@@ -61,6 +62,10 @@ class CaseSession {
         }
         if (!std::ranges::all_of(decisions_, &Decision::is_done)) {
             context_.exit = ExitCode::kRefused;
+        }
+        // It comes last, so that prepared answers meet their cases. A program gets only one JSON object.
+        if (sent && may_entrust && !queue_.cases.empty() && !context_.json) {
+            SANQUAN_TRY(offer_entrusting_again(context_, ledger_, flags_));
         }
         return sent;
     }

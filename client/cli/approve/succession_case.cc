@@ -18,6 +18,7 @@ bool has_successor(client::LedgerClient& ledger, const std::string& platform) {
         const bool is_found =
             std::ranges::any_of(page.provisions(), [&](const api::Provision& one) {
                 return one.has_renewal() &&
+                       one.entrusting().status() == api::EntrustingStatus::kLapsed &&
                        (platform.empty() || one.entrusting().successor() == platform);
             });
         if (is_found || page.next_cursor().empty()) {

@@ -127,6 +127,13 @@ std::string applicant_advice(const Context& context, const FetchFlags& flags,
                visible(provision.asset()), flag_with("as", flags.as));
 }
 
+// Only its parties see an entrusting, so others can learn no more than this.
+bool was_never_offered(trade::Buyer& buyer, const std::string& asset) {
+    const auto page = api::ListingPage::read(
+        buyer.ledger.get("/v1/market/listings?asset=" + client::percent_encode(asset)));
+    return page && page->listings().empty() && page->next_cursor().empty();
+}
+
 Status run_fetch(Context& context, FetchFlags& flags, trade::Buyer& buyer) {
     if (!flags.checked_file.empty()) {
         SANQUAN_TRY_ASSIGN(const auto asset, trade::find_asset_of(buyer, flags.what));
@@ -162,6 +169,15 @@ Status run_fetch(Context& context, FetchFlags& flags, trade::Buyer& buyer) {
     if (!provision.empty() && provision.way_text() != "open") {
         return fail(code == Code::kAccessNotOpen ? Code::kAccessOnApplication : code,
                     applicant_advice(context, flags, provision));
+    }
+    if (asset && code == Code::kAccessNotOpen && provision.empty() &&
+        was_never_offered(buyer, *asset)) {
+        return fail(code,
+                    context.say("{0} is not on offer, so you can neither buy it nor apply for it. "
+                                "Products made from it may be on sale; see `sanquan market search`",
+                                "{0} 未对外提供，无法购买或申请。以其开发的产品可能在售；见 "
+                                "`sanquan market search`",
+                                visible(*asset)));
     }
     return asset ? with_renewal_advice(context, buyer, flags, *asset, fetched.error()) : fetched;
 }

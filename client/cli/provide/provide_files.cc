@@ -141,14 +141,16 @@ Status warn_of_closed_rows(Context& context, trade::Ledger& ledger, const std::s
 // The pending ones belong here too, because an earlier run may have been cut short.
 Result<std::vector<trade::Sale>> lapsed_provisions(trade::Ledger& ledger,
                                                    const trade::SaleOptions& options,
-                                                   const std::string& successor) {
+                                                   const ProvideFlags& flags) {
     SANQUAN_TRY_ASSIGN(const auto provisions, trade::load_entrusted(ledger));
     std::vector<trade::Sale> sales;
     for (const auto& provision : provisions) {
         const auto state = provision.entrusting();
-        if (state.status() != api::EntrustingStatus::kEntrusted &&
+        // `approve` does only tasks, and an early renewal is none.
+        const bool renews = provision.has_renewal() && !flags.ask;
+        if ((state.status() != api::EntrustingStatus::kEntrusted || renews) &&
             state.has_successor() == provision.has_renewal() &&
-            (successor.empty() || state.successor() == successor)) {
+            (flags.successor.empty() || state.successor() == flags.successor)) {
             sales.push_back({provision.asset(), {}, options});
             sales.back().options.asset.set(provision.asset());
         }
@@ -170,7 +172,7 @@ Result<std::vector<trade::Sale>> named_provisions(Context& context, trade::Ledge
         return sales_of_files(context, party, flags.files, options, flags.packs);
     }
     if (options.asset.text.empty() && flags.entrusts && flags.again) {
-        return lapsed_provisions(ledger, options, flags.successor);
+        return lapsed_provisions(ledger, options, flags);
     }
     if (options.asset.text.empty()) {
         return fail(

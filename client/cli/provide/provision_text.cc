@@ -152,9 +152,11 @@ std::string entrusting_remarks(const Context& context, const std::vector<trade::
                    trade::entrusting_in(stated) != trade::planned_entrusting(sale);
         })) {
         text += context.say(
-            "The earlier grant and its products keep their terms. To end them, use --withdraw "
+            "New products and offers must meet the new terms, but running offers keep theirs. To "
+            "end those, use --withdraw "
             "first.\n",
-            "原授权及其产品仍按原条件执行。如需终止，请先用 --withdraw 撤回。\n");
+            "新产品和新挂牌须按新条件执行，已有挂牌仍按原条件执行。如需终止，请先用 --withdraw "
+            "撤回。\n");
     }
     return text;
 }

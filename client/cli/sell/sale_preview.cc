@@ -152,7 +152,7 @@ void add_missing_papers(const Context& context, const trade::Sale& sale, Preview
             lines.emplace_back(context.say("blocked", "受阻"),
                                words(step.title()) + '\n' + refusal);
         } else if (step.step() == "statement" || lacks_contract) {
-            lines.emplace_back(context.say("missing", "尚缺材料"),
+            lines.emplace_back(context.say("not met", "尚未满足"),
                                paint(context, 'y', words(step.sentence())));
             lines.emplace_back(
                 "", lacks_contract ? context.say("  add --contract FILE", "  请加 --contract 文件")
@@ -173,6 +173,12 @@ void add_product_lines(const Context& context, const trade::Sale& sale, PreviewL
                         visible(options.tool.text), visible(options.tool_version.text)));
         lines.emplace_back(context.say("contract", "外包合同"),
                            options.contract_digest.is_set ? visible(options.contract.text) : "");
+    }
+    if (sale.way.is_ready("renew-source")) {
+        lines.emplace_back(
+            context.say("sources", "来源数据"),
+            context.say("take their owners' new terms; a higher share needs a new offer",
+                        "改用所有权人的新授权条件；分成提高的，须重新挂牌"));
     }
     if (sale.file.asset.empty()) {
         add_missing_papers(context, sale, lines);

@@ -91,11 +91,29 @@ class TitleSearch {
             });
     }
 
+    // A successor's product often has the title of the former platform's.
+    std::vector<std::string> holding_cells(const api::Holding& held) {
+        std::vector<std::string> cells;
+        const auto page = api::OrderPage::read(ledger_.get("/v1/market/orders?asset=" +
+                                                           client::percent_encode(held.asset())))
+                              .value_or(api::OrderPage());
+        for (const api::ListedOrder& order : page.orders()) {
+            if (order.buyer() == caller_) {
+                cells.push_back(context_.directory().organisation(order.seller()));
+                break;
+            }
+        }
+        if (!held.running()) {
+            cells.emplace_back(context_.say("the licence has ended", "许可已终止"));
+        }
+        return cells;
+    }
+
     Status add_holdings() {
         const Status status =
             read("/v1/holdings?", &api::HoldingPage::holdings, [&](const api::Holding& held) {
                 if (is_equal(held.title())) {
-                    add(Rank::kPreferred, held.asset(), held.title(), {});
+                    add(Rank::kPreferred, held.asset(), held.title(), holding_cells(held));
                 }
             });
         // Older nodes lack the route.

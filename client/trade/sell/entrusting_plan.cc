@@ -175,12 +175,14 @@ Status check_entrusting(const Session& session, const SellingParty& party, const
     return check_lapsed_entrusting(session, party, sale);
 }
 
-Status add_entrusting_moves(const Sale& sale, SaleMoves& moves) {
+Status add_entrusting_moves(const SellingParty& party, const Sale& sale, SaleMoves& moves) {
     if (!sale.way.is_ready("entrust") && !sale.way.is_done("entrust")) {
         return {};
     }
     for (const auto& step : sale.way.answer.steps()) {
-        if (step.state() == api::SaleStepState::kDone || sale.has_signed(step.step())) {
+        const bool renews = party.again && step.step() == "entrust" && step.has_operation();
+        if ((step.state() == api::SaleStepState::kDone && !renews) ||
+            sale.has_signed(step.step())) {
             continue;
         }
         if (step.step() == "consent") {
@@ -191,6 +193,21 @@ Status add_entrusting_moves(const Sale& sale, SaleMoves& moves) {
                                platforms_grant(sale, step));
         } else if (step.step() == "license" && step.state() == api::SaleStepState::kReady) {
             add_move(moves, "license").mutable_license_asset()->set_asset(sale.file.asset);
+        }
+    }
+    return {};
+}
+
+// SECURITY: of the node's proposal, only the source and its grant are used.
+Status add_source_renewals(const Sale& sale, SaleMoves& moves) {
+    for (const auto& step : sale.way.answer.steps()) {
+        if (step.step() == "renew-source" && step.state() == api::SaleStepState::kReady &&
+            !sale.has_signed(step.step())) {
+            wire::Operation proposed;
+            SANQUAN_TRY(read_record(step.operation().json(), proposed));
+            wire::AmendAsset& amendment = *add_move(moves, step.step()).mutable_amend_asset();
+            amendment.set_asset(sale.file.asset);
+            *amendment.mutable_source() = proposed.amend_asset().source();
         }
     }
     return {};

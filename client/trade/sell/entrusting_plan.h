@@ -19,6 +19,9 @@ EntrustingTerms planned_entrusting(const Sale& sale);
 Status check_entrusting(const Session& session, const SellingParty& party, const Sale& sale);
 
 // The consent, the grant and the stage, as soon as the ledger takes them.
-Status add_entrusting_moves(const Sale& sale, SaleMoves& moves);
+Status add_entrusting_moves(const SellingParty& party, const Sale& sale, SaleMoves& moves);
+
+// The platform moves its product to the grants of sources that were entrusted again.
+Status add_source_renewals(const Sale& sale, SaleMoves& moves);
 
 }  // namespace sanquan::trade

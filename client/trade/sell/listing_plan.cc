@@ -169,6 +169,24 @@ Status choose_exchange(const Session& session, const Sale& sale, wire::CreateLis
     return {};
 }
 
+// A source's owner may have raised its share since the listing. The seller bears that, and the fee and tax stay.
+void raise_sources_shares(const Sale& sale, wire::CreateListing& listing) {
+    auto& split = *listing.mutable_split();
+    const auto own = std::ranges::find(split, wire::OPERATOR, &wire::SplitShare::part);
+    for (wire::SplitShare& share : split) {
+        const auto due = sale.way.dues.find(share.organisation());
+        if (own == split.end() || share.part() != wire::OWNER || due == sale.way.dues.end() ||
+            due->second <= share.basis_points()) {
+            continue;
+        }
+        const auto rise = static_cast<std::uint32_t>(due->second - share.basis_points());
+        if (rise < own->basis_points()) {
+            own->set_basis_points(own->basis_points() - rise);
+            share.set_basis_points(share.basis_points() + rise);
+        }
+    }
+}
+
 }  // namespace
 
 bool is_chosen(const Sale& sale, const SaleOption& option) {
@@ -240,6 +258,9 @@ Result<wire::CreateListing> planned_listing(const Session& session, const Sale& 
         set_split(sale, listing);
     } else if (terms.renews_fee) {
         set_fee(terms.fee, terms.seller, listing);
+    }
+    if (sale.way.asset.derived() && !sale.way.unsellable.empty()) {
+        raise_sources_shares(sale, listing);
     }
     if (sale.is_api()) {
         set_calls(sale, listing);

@@ -226,6 +226,10 @@ Result<SaleMoves> next_moves(const Session& session, const SellingParty& party, 
         SANQUAN_TRY(add_provision_statement(session, party, sale, moves));
         ask_all_owners(party, sale, moves);
     }
+    if (moves.steps.empty() && sale.terms.seller == party.id) {
+        SANQUAN_TRY(add_source_renewals(sale, moves));
+        ask_all_owners(party, sale, moves);
+    }
     // A corrected request may be just what clears the way.
     SANQUAN_TRY(add_desensitising_moves(session, party, sale, moves));
     // Grants and stages cannot be taken back, so none is signed on a way that leads nowhere.

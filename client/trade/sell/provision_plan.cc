@@ -339,7 +339,7 @@ Status add_provision_statement(const Session& session, const SellingParty& party
 Status add_recipients_moves(const Session& session, const SellingParty& party, const Sale& sale,
                             SaleMoves& moves) {
     if (is_entrusted(sale)) {
-        SANQUAN_TRY(add_entrusting_moves(sale, moves));
+        SANQUAN_TRY(add_entrusting_moves(party, sale, moves));
         if (sale.provision.is_in_force || sale.way.is_ready("entrust")) {
             add_host_moves(party, sale, moves);
         }

@@ -130,6 +130,10 @@ json::object step_json(const steps::Question& question, const steps::Step& step)
                                                 actors_text(roles, /*chinese=*/true))},
                        {"by", json::array(step.by.begin(), step.by.end())}};
     if (step.state == steps::State::kDone) {
+        // It renews the entrusting ahead of time.
+        if (step.kind == steps::Kind::kEntrust && step.operation.has_grant_right()) {
+            shown["operation"] = to_json(step.operation);
+        }
         return shown;
     }
     shown["command"] = step_command(words.command, question.asset, step.detail);

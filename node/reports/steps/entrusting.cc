@@ -19,7 +19,15 @@ Entrusting entrusting_of(const ReadView& view, const contracts::Context& context
             !provision.awaits_grant &&
             contracts::peek_asset(view, code)->stage() >= wire::LICENSED &&
             find_consent(view, context, kDeliveryConsentForm, code, provision.platform);
-        return {is_complete ? kEntrusted : kPending};
+        if (!is_complete) {
+            return {kPending};
+        }
+        // No licence may outlast the grant, so sales stop long before its end.
+        const std::uint64_t end_ms = contracts::peek_term(view, provision.grant)->valid_until_ms();
+        const bool can_renew =
+            end_ms < context.time.value + (provision.term_ms / 2) &&
+            end_ms < entrusting_grant(view, context, code, provision).valid_until_ms();
+        return {kEntrusted, can_renew ? provision.platform : ""};
     }
     const auto exclusive = exclusive_franchise(view, context, sector_of(code));
     if (exclusive && exclusive->record.platform() != provision.platform) {
@@ -70,6 +78,28 @@ std::vector<wire::Operation> renewal_operations(const ReadView& view,
     operations.push_back(entrusting_operation(view, context, code, provision));
     if (contracts::peek_asset(view, code)->stage() < wire::LICENSED) {
         operations.emplace_back().mutable_license_asset()->set_asset(code);
+    }
+    return operations;
+}
+
+std::vector<wire::Operation> source_renewals(const ReadView& view,
+                                             const contracts::Context& context,
+                                             const std::string& product,
+                                             const std::string& seller) {
+    std::vector<wire::Operation> operations;
+    const auto made = contracts::or_blank(
+        contracts::peek<wire::DerivationRecord>(view, keys::derivation(product)));
+    for (const wire::AggregationInput& input : made->inputs()) {
+        const auto provision = find_provision(view, context, input.asset());
+        if (!provision || provision->platform != seller || provision->grant.empty() ||
+            provision->grant == input.grant() ||
+            !contracts::entrusting_behind(view, seller, input.grant())) {
+            continue;
+        }
+        wire::AmendAsset& amendment = *operations.emplace_back().mutable_amend_asset();
+        amendment.set_asset(product);
+        amendment.mutable_source()->set_asset(input.asset());
+        amendment.mutable_source()->set_grant(provision->grant);
     }
     return operations;
 }

@@ -14,7 +14,8 @@ struct Entrusting {
     enum class Status : std::uint8_t { kPending, kEntrusted, kLapsed };
 
     Status status = Status::kPending;
-    std::string successor = {};  // after a lapse: who can operate it now, perhaps the same platform
+    // Who can get a new term: after a lapse, or the same platform in the second half of its term.
+    std::string successor = {};
 };
 
 // The provision's way is kEntrusted, here and below.
@@ -31,6 +32,11 @@ std::vector<wire::Operation> renewal_operations(const ReadView& view,
                                                 const std::string& code,
                                                 contracts::Provision provision,
                                                 const std::string& successor);
+
+// They move a product to the newest grants of the sources that are entrusted to its seller.
+std::vector<wire::Operation> source_renewals(const ReadView& view,
+                                             const contracts::Context& context,
+                                             const std::string& product, const std::string& seller);
 
 // The rights to operate that the owners gave this party, and that have neither expired nor been revoked.
 std::vector<std::string> operating_grants_of(const ReadView& view,

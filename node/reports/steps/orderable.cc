@@ -2,6 +2,7 @@
 
 #include "contracts/core/explain.h"
 #include "contracts/gate/gate.h"
+#include "contracts/market/listings/fair_split.h"
 #include "contracts/market/market_rules.h"
 #include "contracts/market/orders/holding.h"
 #include "contracts/rights/asset_records.h"
@@ -24,6 +25,18 @@ std::vector<contracts::TradeStop> statement_stops(const ReadView& state,
     return stops;
 }
 
+contracts::Verdict check_listed_split(const ReadView& state, const contracts::Context& context,
+                                      const wire::ListingRecord& listing) {
+    const wire::CreateListing& terms = listing.terms();
+    if (terms.split_size() != 0) {
+        SANQUAN_TRY_PASS(check_owners_paid(state, context, terms, listing.seller()));
+    }
+    // A source's new grant can ask for more than the listing pays.
+    return contracts::peek_asset(state, terms.asset())->derived()
+               ? check_fair_split(state, context, terms, listing.seller(), terms.price())
+               : contracts::kPass;
+}
+
 contracts::Verdict check_orderable(const ReadView& state, const contracts::Context& context,
                                    const wire::ListingRecord& listing) {
     const wire::CreateListing& terms = listing.terms();
@@ -40,9 +53,7 @@ contracts::Verdict check_orderable(const ReadView& state, const contracts::Conte
     SANQUAN_TRY_PASS(has_gate ? may_give(state, context, order)
                               : tradable(state, context, terms.asset(), order.purposes));
     SANQUAN_TRY_PASS(contracts::require_impartial_exchange(state, terms, seller));
-    if (terms.split_size() != 0) {
-        SANQUAN_TRY_PASS(check_owners_paid(state, context, terms, seller));
-    }
+    SANQUAN_TRY_PASS(check_listed_split(state, context, listing));
     if (!has_gate) {
         SANQUAN_TRY_PASS(require_franchise(state, context, listing.sector(), seller));
         SANQUAN_TRY_PASS(require_selling_right(state, context, terms, seller));

@@ -20,4 +20,8 @@ std::vector<contracts::TradeStop> statement_stops(const ReadView& state,
 contracts::Verdict check_orderable(const ReadView& state, const contracts::Context& context,
                                    const wire::ListingRecord& listing);
 
+// Passes while the listing pays the owners what they are owed.
+contracts::Verdict check_listed_split(const ReadView& state, const contracts::Context& context,
+                                      const wire::ListingRecord& listing);
+
 }  // namespace sanquan::steps

@@ -108,8 +108,8 @@ void take_entrusting(Rehearsal& rehearsal, const contracts::Provision& provision
     const Question& question = rehearsal.question;
     const std::string& code = question.asset;
     const contracts::Context now = rehearsal.now();
-    if (const auto [status, successor] = entrusting_of(question.state, now, code, provision);
-        status == Entrusting::Status::kLapsed && successor != provision.platform) {
+    const auto [status, successor] = entrusting_of(question.state, now, code, provision);
+    if (status == Entrusting::Status::kLapsed && successor != provision.platform) {
         rehearsal.steps.push_back(
             {Kind::kEntrustAgain, successor.empty() ? State::kLater : State::kReady, owners});
         return;
@@ -133,6 +133,11 @@ void take_entrusting(Rehearsal& rehearsal, const contracts::Provision& provision
          consent_operation(code, provision.platform));
     take(Kind::kEntrust, !provision.awaits_grant,
          entrusting_operation(question.state, now, code, provision));
+    // The step stays done, because the owners need not renew.
+    if (status == Entrusting::Status::kEntrusted && !successor.empty()) {
+        rehearsal.steps.back().operation =
+            entrusting_operation(question.state, now, code, provision);
+    }
     wire::Operation licensing;
     licensing.mutable_license_asset()->set_asset(code);
     take(Kind::kEntrustLicense, asset->stage() >= wire::LICENSED, licensing);

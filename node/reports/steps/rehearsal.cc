@@ -8,6 +8,7 @@
 #include "contracts/core/records.h"
 #include "contracts/core/rows.h"
 #include "contracts/policy/requirement_syntax.h"
+#include "contracts/policy/statements.h"
 #include "contracts/rights/content_verdicts.h"
 #include "contracts/rights/standing.h"
 #include "ledger/model/form_words.h"
@@ -23,6 +24,22 @@ using contracts::Verdict;
 
 // BOUND: each unmet requirement costs one more run of the operation.
 constexpr int kUnmetRequirementsMax = 16;
+
+// The rules refuse a price above the ceiling as if the sector had none.
+void explain_ceiling(const ReadView& view, TimeMs now, const std::string& subject, Step& step) {
+    const auto ceiling = step.form == "fee-ceiling"
+                             ? contracts::statement_in_force(view, now, {step.form, subject})
+                             : std::nullopt;
+    if (ceiling) {
+        const auto say = [&](const char* english, const char* chinese) {
+            step.sentence.set_en(english + ceiling->id());
+            step.sentence.set_zh(chinese + ceiling->id());
+        };
+        say("The price is above the sector's ceiling. Lower it, or ask for a higher ceiling. See: "
+            "sanquan statements show ",
+            "价格高于本行业的收费上限。请降低价格，或申请提高上限。查看：sanquan statements show ");
+    }
+}
 
 constexpr auto kStepRoles = std::to_array<std::string_view>({
 #define SANQUAN_STEP(Name, word, role, ...) role,
@@ -131,6 +148,7 @@ void Rehearsal::note_requirement(const wire::RuleRow& row, const contracts::Refu
         step.kind = Kind::kStatement;
         step.form = form->key();
         const std::string subject = fact_value(refusal.would_pass, "subject");
+        explain_ceiling(question.state, question.block.time, subject, step);
         const bool would_end =
             form->form().ends_on_change() && subject == keys::asset(question.asset);
         step.state = would_end && awaits_content() ? State::kLater : State::kReady;

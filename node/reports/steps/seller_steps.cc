@@ -22,6 +22,7 @@
 #include "ledger/model/asset_code.h"
 #include "ledger/model/delivery_keys.h"
 #include "node/reports/steps/desensitising_steps.h"
+#include "node/reports/steps/entrusting.h"
 #include "node/reports/steps/office_steps.h"
 #include "node/reports/steps/orderable.h"
 #include "node/reports/steps/provision_steps.h"
@@ -55,6 +56,7 @@ class SellerSteps {
         take_certification(rehearsal_);
         if (!contracts::has_ended(asset_.status())) {
             take_amendments();
+            take_source_renewals();
             take_withdrawal();
             take_grant();
             take_stages();
@@ -129,16 +131,28 @@ class SellerSteps {
         }
     }
 
+    void take_source_renewals() {
+        if (question_.insight != Insight::kWhole || contracts::share_of(asset_, way_.seller) == 0) {
+            return;
+        }
+        for (const auto& move :
+             source_renewals(question_.state, rehearsal_.now(), code_, way_.seller)) {
+            rehearsal_.play({.kind = Kind::kRenewSource, .by = owners_, .operation = move}, move);
+        }
+    }
+
     // A listing cannot be amended, so one whose grant or split no longer serves must make way.
     void take_withdrawal() {
-        if (!way_.listing || way_.on_sale || is_outsider()) {
+        const bool renews =
+            std::ranges::count(rehearsal_.steps, Kind::kRenewSource, &Step::kind) > 0;
+        if (!way_.listing || (way_.on_sale && !renews) || is_outsider()) {
             return;
         }
         const wire::CreateListing& terms = way_.listing->terms();
         contracts::Verdict verdict =
             check_selling_grant(rehearsal_, terms.grant(), terms.licence_term_ms());
-        if (verdict.passed() && terms.split_size() != 0) {
-            verdict = check_owners_paid(question_.state, rehearsal_.now(), terms, way_.seller);
+        if (verdict.passed()) {
+            verdict = check_listed_split(rehearsal_.scratch(), rehearsal_.now(), *way_.listing);
         }
         if (verdict.passed()) {
             return;
@@ -159,7 +173,7 @@ class SellerSteps {
 
     [[nodiscard]] std::uint64_t latest_grant_end() const {
         const contracts::Context now = rehearsal_.now();
-        std::uint64_t end_ms = longest_grant_end(question_.state, now, code_);
+        std::uint64_t end_ms = longest_grant_end(rehearsal_.scratch(), now, code_);
         if (const auto franchise = exclusive_franchise(question_.state, now, sector_of(code_))) {
             end_ms = std::min(end_ms, franchise->record.valid_until_ms());
         }

@@ -1,5 +1,5 @@
 // The steps from a registration to a sale. The node says which they are; this file adds the buttons.
-import type { api } from '@sanquan/client';
+import type { api, wire } from '@sanquan/client';
 import { get, go, hasRules4, hasRules6, Problem, t, text } from '../../../frame';
 import { loadParameter } from '../../../frame/parameters';
 import { operationForm } from '../../../shared/assets/grants';
@@ -138,6 +138,8 @@ export function stepActions(progress: Progress, step: Step): Action[] {
       return grantActions(progress);
     case 'entrust-again':
       return [entrustAgain(({ asset }) => asset === entry.code)];
+    case 'renew-source':
+      return [primary(text(step.title), () => just(step.operation as wire.Operation))];
     case 'ask-provider':
       return [askProvider(entry.code, progress.plan)];
     case 'contract':
