@@ -91,6 +91,13 @@ void ask_with_expected(const HttpClient& reader, const std::vector<HttpClient>& 
     }
 }
 
+// A node lets a report wait for 15 seconds and run for 70. Asking again sooner would only start the work anew.
+std::chrono::milliseconds read_timeout_of(const std::string& target) {
+    constexpr std::chrono::milliseconds kReportTimeout = std::chrono::seconds(90);
+    const bool is_report = target.starts_with("/v1/reports/") || target.starts_with("/v1/books/");
+    return is_report ? kReportTimeout : kReadTimeout;
+}
+
 }  // namespace
 
 std::string percent_encode(std::string_view text) {
@@ -322,7 +329,7 @@ Result<SubmitAnswer> LedgerClient::submit(const SignedTransaction& transaction, 
 }
 
 Result<json::object> LedgerClient::get(const std::string& target) {
-    return get(target, kReadTimeout);
+    return get(target, read_timeout_of(target));
 }
 
 Result<json::object> LedgerClient::get(const std::string& target,
@@ -339,7 +346,7 @@ Result<json::object> LedgerClient::get(const std::string& target,
 Result<HttpResponse> LedgerClient::get_response(const std::string& target) {
     HttpRequest request;
     request.target = target;
-    SANQUAN_TRY_ASSIGN(auto response, send(std::move(request), kReadTimeout));
+    SANQUAN_TRY_ASSIGN(auto response, send(std::move(request), read_timeout_of(target)));
     if (response.status != 200) {
         return tl::unexpected(problem_error(response));
     }

@@ -31,7 +31,7 @@ class ListThreads {
         Clock::duration wait;
     };
     static constexpr Limits kLists{4, 2, 1'024, 64, std::chrono::seconds(60)};
-    // Clients wait 30 seconds, and half of that is left for the report itself.
+    // Many clients wait 30 seconds, and half of that is left for the report itself.
     static constexpr Limits kReports{2, 1, 256, 32, std::chrono::seconds(15)};
     static constexpr std::size_t kRunningOfStrangersMax = 2;  // and one for each address
 

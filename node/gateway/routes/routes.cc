@@ -21,6 +21,8 @@ constexpr double kTextBytesPerByteRead = 2;
 constexpr std::uint64_t kAnonymousStepsMax = 2'000;
 constexpr std::uint64_t kMemberStepsMax = 200'000;
 constexpr std::uint64_t kWholeStateStepsMax = 2'000'000;
+// BOUND: with its time in the queue, a report ends before its session gives up.
+constexpr auto kReportTimeMax = std::chrono::seconds(70);
 
 using PublicHandler = std::function<Result<Answer>(const Call&, const MaybeViewer&)>;
 
@@ -54,9 +56,10 @@ ListThreads& threads_for(Router& router, const Call& call, Reach reach) {
 }
 
 Answer answer_and_charge(const RouteContext& context, const Call& call, const MaybeViewer& viewer,
-                         const PublicHandler& handler, std::uint64_t steps_max) {
+                         const PublicHandler& handler, std::uint64_t steps_max,
+                         std::chrono::seconds time_max = kHiddenWorkTimeMax) {
     const ReadAllowance allowance(steps_max);
-    const WalkDeadline deadline(call.stopping, AdmissionGate::Clock::now() + kHiddenWorkTimeMax);
+    const WalkDeadline deadline(call.stopping, AdmissionGate::Clock::now() + time_max);
     auto answer = handler(call, viewer);
     // SECURITY: only the operator learns this number, because it includes records that the reader may not see.
     if (log_enabled(LogLevel::kDebug)) {
@@ -146,8 +149,9 @@ Handler public_list(Router& router, const RouteContextPtr& context, PublicHandle
         auto work = [context, handler, reach, reply, reader = *viewer,
                      call = std::move(call)](const std::stop_token& stop) mutable {
             call.stopping = stop;
-            reply(answer_and_charge(*context, call, reader, handler,
-                                    steps_allowed(call, reader, reach)));
+            reply(answer_and_charge(
+                *context, call, reader, handler, steps_allowed(call, reader, reach),
+                reach == Reach::kWholeState ? kReportTimeMax : kHiddenWorkTimeMax));
         };
         threads.post(std::move(caller), std::move(work),
                      [reply, busy, language] { reply(problem(busy, language)); });
