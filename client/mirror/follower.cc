@@ -180,8 +180,9 @@ class Follower {
         for (const std::string name : kKeptReports) {
             auto answer =
                 ledger_.get("/v1/reports/" + name + "?at=" + std::to_string(store.cursor()));
-            if (!answer && (answer.error().code == Code::kTooLong ||
-                            client::is_history_missing(answer.error()))) {
+            if (!answer &&
+                (answer.error().code == Code::kTooLong || answer.error().code == Code::kTimeout ||
+                 client::is_history_missing(answer.error()))) {
                 // The ledger has moved on. A state that is large, or lacks its history, can be read whole only at its newest block.
                 answer = ledger_.get("/v1/reports/" + name);
             }

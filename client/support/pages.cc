@@ -23,6 +23,13 @@ Result<boost::json::object> get_page(client::LedgerClient& ledger, const std::st
     return ask_patiently([&] { return ledger.get(target); });
 }
 
+Result<boost::json::object> get_indexed_page(const Session& session, client::LedgerClient& ledger,
+                                             const std::string& target) {
+    constexpr auto kIndexStalledMax = std::chrono::seconds(60);
+    Progress progress(session, session.say("waiting for the node", "正在等待节点"));
+    return ask_patiently([&] { return ledger.get(target); }, Patience(progress, kIndexStalledMax));
+}
+
 std::string more_pages_line(const Session& session, const std::string& cursor) {
     return session.say("more: --cursor {0}, or --all\n", "更多：--cursor {0}，或 --all\n",
                        visible(cursor));

@@ -21,6 +21,9 @@ struct PageWalk {
 
 // GET `target`, waiting for a while when the node's rate limit is reached.
 Result<boost::json::object> get_page(client::LedgerClient& ledger, const std::string& target);
+// The same, but it also waits, and shows the progress, while the node builds an index.
+Result<boost::json::object> get_indexed_page(const Session& session, client::LedgerClient& ledger,
+                                             const std::string& target);
 
 // Tells the user how to read on from `cursor`.
 std::string more_pages_line(const Session& session, const std::string& cursor);

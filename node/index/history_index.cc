@@ -319,4 +319,11 @@ Result<HistoryPage> HistoryIndex::find(const std::string& subject, const std::st
     return page;
 }
 
+Status check_built(const HistoryIndex& index, Height height) {
+    const journal::Selection nothing;
+    const Status reached =
+        index.walk_selected(&nothing, {height, height}, [](const journal::Row&) { return false; });
+    return reached || reached.error().code == Code::kTimeout ? reached : Status();
+}
+
 }  // namespace sanquan::node

@@ -16,8 +16,8 @@
 #include "node/index/index_store.h"
 #include "node/index/index_sweep.h"
 #include "node/index/index_writer.h"
-#include "node/ledger_service.h"
 #include "node/index/interests.h"
+#include "node/ledger_service.h"
 #include "node/reports/journal/selection.h"
 
 namespace sanquan::node {
@@ -110,5 +110,9 @@ class HistoryIndex final : public journal::Journal {
     mutable std::atomic<std::uint64_t> history_from_ = 1;
     mutable std::atomic<std::uint64_t> rows_from_ = 1;
 };
+
+// kTimeout, with the progress, while the index is far behind `height`. An answer that does without pruned blocks must
+// not do without those that are only not indexed yet.
+Status check_built(const HistoryIndex& index, Height height);
 
 }  // namespace sanquan::node

@@ -1,15 +1,15 @@
 #include "node/index/index_walk.h"
 
 #include <algorithm>
-#include <numeric>
-#include <vector>
 #include <bit>
+#include <numeric>
 #include <utility>
+#include <vector>
 
 #include "ledger/state/read_meter.h"
+#include "node/index/filed_blocks.h"
 #include "node/index/index_keys.h"
 #include "node/index/subjects.h"
-#include "node/index/filed_blocks.h"
 #include "node/reports/journal/row_bytes.h"
 
 namespace sanquan::node {
@@ -76,7 +76,8 @@ Result<FiledSpan> next_span(std::vector<FiledBlocks>& lists, std::uint64_t step)
     FiledSpan shared{step, UINT16_MAX};
     for (std::size_t i = 0; i < lists.size() && shared.blocks != 0;) {
         // Reading a few blocks in vain is cheaper than looking up many terms.
-        if (i > 0 && lists[i].terms() > kTermsAlwaysLookedUp && std::popcount(shared.blocks) <= kBlocksReadUnsureMax) {
+        if (i > 0 && lists[i].terms() > kTermsAlwaysLookedUp &&
+            std::popcount(shared.blocks) <= kBlocksReadUnsureMax) {
             ++i;
             continue;
         }
@@ -214,8 +215,8 @@ Status walk_index(const IndexStore& store, const journal::Selection* selection,
             SANQUAN_TRY(walk_deadline->check());
         }
         SANQUAN_TRY_ASSIGN(span, next_span(lists, span.step));
-        SANQUAN_TRY_ASSIGN(goes_on, walk_span(store, range.span_at(span.step), span.blocks, rest,
-                                              visit_selected));
+        SANQUAN_TRY_ASSIGN(
+            goes_on, walk_span(store, range.span_at(span.step), span.blocks, rest, visit_selected));
     }
     return {};
 }

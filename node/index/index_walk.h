@@ -26,8 +26,8 @@ class WalkDeadline {
 };
 
 // The store must cover the filter's heights; kCorrupt if a block is missing or damaged. A null selection takes every row.
-Status walk_index(const IndexStore& store, const journal::Selection* selection, const journal::Filter& filter,
-                  const journal::Visitor& visit);
+Status walk_index(const IndexStore& store, const journal::Selection* selection,
+                  const journal::Filter& filter, const journal::Visitor& visit);
 
 // The size of the ledger up to `height`: the number of results in its receipts, where an empty block counts as one. An
 // operation has one result and one row, so this nearly counts rows, and every member can work it out. kCorrupt.

@@ -6,8 +6,8 @@
 #include <utility>
 
 #include "ledger/store/kv_store.h"
-#include "node/ledger_service.h"
 #include "node/index/row_filer.h"
+#include "node/ledger_service.h"
 #include "node/reports/journal/derive.h"
 
 namespace sanquan::node {

@@ -21,6 +21,10 @@ def check_statement(read: Reader, maker: str, supplier: str, buyer: str) -> None
     share = read.rows("/v1/books/statement?limit=9", supplier)[2]
     expect(f"another payee sees only its own: {share}", share["gross"] == share["credit"] and "SECRET" not in str(share))
     _, _, ordered, settled, *_ = read.rows("/v1/books/statement?limit=9", buyer)
+    cursor = json.loads(read.ask("/v1/books/statement?limit=2", maker).body)["next_cursor"]
+    pages = [read.ask(f"/v1/books/statement?cursor={one}", maker) for one in (cursor, "_".join(cursor.split("_")[:3]), cursor + "x")]
+    expect("a released cursor gives the same page", json.loads(pages[0].body)["tables"] == json.loads(pages[1].body)["tables"])
+    expect("a damaged cursor is refused", pages[2].status == 400)
     later = f"/v1/books/statement?from={settled['height']}"
     expect("an order's reference is found before the period", read.rows(later, buyer)[1]["order_reference"] == ordered["reference"])
     expect("it stays hidden from the seller", "order_reference" in read.rows(later, maker)[1]["hidden"])

@@ -77,6 +77,7 @@ def old_questions(trade: Trade, sale: Json, transaction: str, signed: str) -> li
 def asks_the_archive(trade: Trade, questions: list[tuple[str, ...]], asset: str) -> None:
     network = trade.network
     validator = network.validators[0]
+    network.cli("report", "alerts", "--as", "regulator")  # Unlike `get`, it waits for the indexes of the restarted archive.
     for words in questions:
         signer = () if words[0] == "submit" else ("--as", "regulator")
         alone = network.cli("--json", "--node", validator.name, *words, *signer, check=False)

@@ -22,7 +22,7 @@ struct Tally {
 struct Game {
     Setup setup;
     std::map<std::string, Finding> findings;  // the first of each title
-    Line line;  // the moves that were accepted
+    Line line;                                // the moves that were accepted
 };
 
 struct Terms {

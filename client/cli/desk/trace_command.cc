@@ -70,7 +70,8 @@ Status run_trace(Context& context, const TraceFlags& flags) {
         }
         return prove_right(context, question);
     }
-    SANQUAN_TRY_ASSIGN(auto answer, get_page(ledger, "/v1/assets/" + found.code + "/trace"));
+    SANQUAN_TRY_ASSIGN(auto answer,
+                       get_indexed_page(context, ledger, "/v1/assets/" + found.code + "/trace"));
     SANQUAN_TRY_ASSIGN(const auto trace, api::Trace::read(answer));
     if (!found.content) {
         SANQUAN_TRY(add_matches_unless_original(ledger, !question.as.empty(), found));

@@ -23,9 +23,10 @@ Status show_provenance(Context& context, const std::string& subject, const std::
     SANQUAN_TRY_ASSIGN(const FoundAsset found,
                        find_meant_asset(context, ledger, subject, !as.empty()));
     const std::string& code = found.code;
-    SANQUAN_TRY_ASSIGN(const auto answer,
-                       api::Provenance::read(get_page(
-                           ledger, "/v1/assets/" + client::percent_encode(code) + "/provenance")));
+    SANQUAN_TRY_ASSIGN(
+        const auto answer,
+        api::Provenance::read(get_indexed_page(
+            context, ledger, "/v1/assets/" + client::percent_encode(code) + "/provenance")));
     SANQUAN_TRY_ASSIGN(const auto graph, make_provenance_graph(answer));
     if (answer.has_history_lost()) {
         context.warn(

@@ -344,6 +344,7 @@ Result<Graph> graph_of(const RouteContext& context, const std::string& code,
 Result<Answer> show_provenance(const RouteContext& context, const Call& call,
                                const MaybeViewer& viewer) {
     SANQUAN_TRY_ASSIGN(Graph graph, graph_of(context, call.value("code"), viewer));
+    SANQUAN_TRY(check_built(context.indexes->history(), graph.stamp.height));
     PaymentSearch search(context.ledger, graph.stamp.height);
     for (std::size_t i = 0; viewer && i < graph.open.size(); ++i) {
         const auto& [asset, sees_all] = graph.open[i];

@@ -13,7 +13,8 @@ void add_books_routes(Router& router, const RouteContextPtr& context) {
         parameters.insert(parameters.end(), {"month", "party", "currency", "zone", "format", "lang",
                                              "limit", "cursor"});
         const auto show = [context, kept, book](const Call& call, const Viewer& viewer) {
-            return books_answer(context->ledger, context->indexes->history(), *kept, call, viewer, book);
+            return books_answer(context->ledger, context->indexes->history(), *kept, call, viewer,
+                                book);
         };
         router.add({"GET", path, std::move(parameters),
                     member_list(router, context, show,

@@ -7,9 +7,9 @@
 #include "node/gateway/views/history_gap.h"
 #include "node/gateway/views/journal_page.h"
 #include "node/gateway/views/listing.h"
+#include "node/gateway/views/reader_rows.h"
 #include "node/gateway/views/referenced_journal.h"
 #include "node/gateway/views/team_view.h"
-#include "node/gateway/views/reader_rows.h"
 #include "node/gateway/views/visible_journal.h"
 
 namespace sanquan::node {
@@ -42,8 +42,7 @@ Result<Answer> show_journal(const RouteContext& context, const Call& call, const
     HistoryIndex& index = context.indexes->history();
     const StateSnapshot now = context.ledger.state();
     const ReaderRows own(context.ledger, index, now, viewer);
-    const VisibleJournal rows(own, now, viewer,
-                              VisibleJournal::Reading::kOnePage);
+    const VisibleJournal rows(own, now, viewer, VisibleJournal::Reading::kOnePage);
     const ReferencedJournal searched(rows, index);
     return journal_answer(context, call, rows,
                           call.parameter("keys")

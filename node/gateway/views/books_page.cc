@@ -110,7 +110,8 @@ Status read_books_page(Call& call, BooksRequest& request) {
         request.place.reset();
         cursor.pop_back();
     }
-    if (cursor.size() != kRowCursorParts || !std::ranges::all_of(cursor, [](const std::string& part) {
+    if (cursor.size() != kRowCursorParts ||
+        !std::ranges::all_of(cursor, [](const std::string& part) {
             return parse_whole<std::uint64_t>(part).has_value();
         })) {
         return tl::unexpected(bad_cursor());
@@ -193,7 +194,8 @@ Result<journal::Table> load_statement_rows(BooksSource& rows, const accounting::
         return rows.walk(filter, take);
     };
     while (true) {
-        const std::size_t skipped = request.place ? std::min(request.skipped, kBooksPageRowsMax) : 0;
+        const std::size_t skipped =
+            request.place ? std::min(request.skipped, kBooksPageRowsMax) : 0;
         SANQUAN_TRY_ASSIGN(auto page,
                            accounting::statement_page(source, walk, span, request.place,
                                                       skipped > 0 ? skipped : request.page.size));
@@ -275,8 +277,8 @@ Result<std::string> party_of_books(const Call& call, const Viewer& viewer) {
     return party;
 }
 
-Result<Answer> books_answer(const LedgerService& ledger, HistoryIndex& index, KeptBooks& kept, const Call& call,
-                            const Viewer& viewer, Book book) {
+Result<Answer> books_answer(const LedgerService& ledger, HistoryIndex& index, KeptBooks& kept,
+                            const Call& call, const Viewer& viewer, Book book) {
     SANQUAN_TRY_ASSIGN(const std::string party, party_of_books(call, viewer));
     SANQUAN_TRY_ASSIGN(BooksRequest request, read_books_request(ledger, call, book));
     SANQUAN_TRY_ASSIGN(request.currencies, statement_currencies(ledger, index, call, party));

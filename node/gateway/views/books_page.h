@@ -16,8 +16,8 @@ enum class Book : std::uint8_t { kStatement, kInvoices, kMonth };
 Result<std::string> party_of_books(const Call& call, const Viewer& viewer);
 
 // kBadRequest, and the errors of party_of_books, period_of and node/reports/books/books.h.
-Result<Answer> books_answer(const LedgerService& ledger, HistoryIndex& index, KeptBooks& kept, const Call& call,
-                            const Viewer& viewer, Book book);
+Result<Answer> books_answer(const LedgerService& ledger, HistoryIndex& index, KeptBooks& kept,
+                            const Call& call, const Viewer& viewer, Book book);
 
 // Appends the columns of the books to a page of the plain statement.
 Status add_statement_details(BooksSource& rows, journal::Table& statement);

@@ -6,8 +6,8 @@
 #include "ledger/codec/state_market.pb.h"
 #include "ledger/codec/state_party.pb.h"
 #include "ledger/model/state_keys.h"
-#include "node/reports/journal/row_table.h"
 #include "node/gateway/views/report_source.h"
+#include "node/reports/journal/row_table.h"
 
 namespace sanquan::node {
 

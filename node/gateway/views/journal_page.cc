@@ -12,8 +12,8 @@
 #include "node/gateway/views/asset_access.h"
 #include "node/gateway/views/books_page.h"
 #include "node/gateway/views/listing.h"
-#include "node/gateway/views/report_source.h"
 #include "node/gateway/views/reader_rows.h"
+#include "node/gateway/views/report_source.h"
 #include "node/gateway/views/split_at.h"
 #include "node/index/subjects.h"
 #include "node/reports/deals/deal_tables.h"
@@ -180,7 +180,7 @@ struct StatementPage {
         const journal::Filter filter{.from = request.period.from,
                                      .to = request.period.to.height,
                                      .kinds = journal::kinds_with_money(),
-.party = account.party,
+                                     .party = account.party,
                                      .after = account.last};
         SANQUAN_TRY(rows.walk(filter, [&](const journal::Row& row) {
             ++examined;

@@ -50,8 +50,8 @@ Status ReaderRows::walk(const journal::Filter& filter, const journal::Visitor& v
         return index_.walk(filter, visit);
     }
     SANQUAN_TRY_ASSIGN(const journal::Selection* own, selection());
-    return index_.walk_selected(own != nullptr && own->assets.contains(filter.asset) ? nullptr : own,
-                                filter, visit);
+    return index_.walk_selected(
+        own != nullptr && own->assets.contains(filter.asset) ? nullptr : own, filter, visit);
 }
 
 }  // namespace sanquan::node

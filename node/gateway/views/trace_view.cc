@@ -157,6 +157,7 @@ Result<Answer> trace_answer(const LedgerService& ledger, const HistoryIndex& all
     const std::string& code = call.value("code");
     const StateSnapshot state = ledger.state();
     SANQUAN_TRY_ASSIGN(const auto asset, readable_asset(state, code, viewer));
+    SANQUAN_TRY(check_built(all, state.height));
     const auto today = present_block(state, ledger.chain(), call);
     TraceHolders holders(state, today, viewer);
     Lineage lineage(ledger, all, viewer, state.height);

@@ -8,8 +8,8 @@
 #include <vector>
 
 #include "node/reports/books/books.h"
-#include "node/reports/books/statement_line.h"
 #include "node/reports/books/invoicing.h"
+#include "node/reports/books/statement_line.h"
 
 namespace sanquan::accounting {
 

@@ -17,7 +17,8 @@ constexpr std::size_t kInvoiceItemsMax = 500'000;  // BOUND: about 300 MB
 class Invoicing {
   public:
     // The source must live until match() returns.
-    Invoicing(const Source& source, InvoiceQuery query) : source_(source), query_(std::move(query)) {}
+    Invoicing(const Source& source, InvoiceQuery query)
+        : source_(source), query_(std::move(query)) {}
 
     // `row` is as the reader sees it.
     // Returns the item of the party's own sale, purchase or part, if it has one. That stays valid. kTooLong.

@@ -164,15 +164,15 @@ class PageOfAccount {
     Status each_claim(journal::Filter filter, std::int64_t day,
                       const std::function<bool(const StatementLine&)>& visit) const {
         filter.kinds = {journal::Kind::kPaidUse, journal::Kind::kUse};
-        return walk_(filter,
-                     [&](const journal::Row& shown, const journal::Row& whole) -> Result<bool> {
-                         const bool is_same_day = day_in_zone(whole.time, span_.zone_minutes) == day;
-                         if (!is_same_day || !is_claim(whole)) {
-                             return is_same_day;
-                         }
-                         SANQUAN_TRY_ASSIGN(const auto line, line_of(shown, whole));
-                         return !line || visit(*line);
-                     });
+        return walk_(
+            filter, [&](const journal::Row& shown, const journal::Row& whole) -> Result<bool> {
+                const bool is_same_day = day_in_zone(whole.time, span_.zone_minutes) == day;
+                if (!is_same_day || !is_claim(whole)) {
+                    return is_same_day;
+                }
+                SANQUAN_TRY_ASSIGN(const auto line, line_of(shown, whole));
+                return !line || visit(*line);
+            });
     }
 
     const Source& source_;

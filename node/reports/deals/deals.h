@@ -33,7 +33,7 @@ struct Page {
     std::optional<journal::Place> after = {};
     Height last;
     std::size_t size = SIZE_MAX;
-    journal::SelectiveWalk walk = {};  // over all rows; page_of_deals needs it
+    journal::SelectiveWalk walk = {};            // over all rows; page_of_deals needs it
     std::optional<journal::Place> full_at = {};  // set if the page ends there, and not with `last`
 };
 // The deals that were made in the page's rows, each with all its steps up to the source's height.

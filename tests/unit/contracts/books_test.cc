@@ -7,10 +7,10 @@
 
 #include "contracts/invoices/months.h"
 #include "contracts/money/vat.h"
+#include "node/reports/books/statement_page.h"
 #include "tests/support/catch.h"
 #include "tests/support/path_in_tree.h"
 #include "tests/unit/contracts/journal_check.h"
-#include "node/reports/books/statement_page.h"
 #include "tests/unit/contracts/words.h"
 
 namespace sanquan::contracts::testing {
