@@ -17,7 +17,8 @@
 namespace sanquan::node {
 namespace {
 
-constexpr auto kAlertWait = std::chrono::seconds(2);
+// Many programs do not ask twice, and the wait takes no thread from an inbox.
+constexpr auto kAlertWait = std::chrono::seconds(8);
 constexpr auto kAlertPoll = std::chrono::milliseconds(1'000);
 constexpr auto kJournalRetry = std::chrono::milliseconds(50);
 constexpr std::size_t kTradesPerAdvance = 4'096;

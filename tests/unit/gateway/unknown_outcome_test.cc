@@ -117,6 +117,8 @@ TEST_CASE("two readers of the journal keep nobody from submitting", "[gateway]")
     Server server;
     const auto key = SigningKey::generate();
     server.ledger.add_member("X-A", key);
+    const auto other_key = SigningKey::generate();
+    server.ledger.add_member("X-B", other_key);
     std::atomic<int> reading = 0;
     std::promise<void> go_on;
     server.ledger.before_past([&, told = go_on.get_future().share()]() -> Status {
@@ -124,13 +126,13 @@ TEST_CASE("two readers of the journal keep nobody from submitting", "[gateway]")
         told.wait_for(std::chrono::seconds(20));
         return fail(Code::kHistoryPruned);
     });
-    const auto read = [&] {
+    const auto read = [&](const SigningKey* member) {
         auto client = server.client();
-        client.authenticate_with(&key);
+        client.authenticate_with(member);
         return client.get(target).has_value();
     };
-    auto first = std::async(std::launch::async, read);
-    auto second = std::async(std::launch::async, read);
+    auto first = std::async(std::launch::async, read, &key);
+    auto second = std::async(std::launch::async, read, &other_key);
     REQUIRE(eventually([&] { return reading == 2; }));
     auto client = server.client();
     CHECK(client.submit(many_deposits(server.ledger.chain(), 1), client::Stage::kFinal));
