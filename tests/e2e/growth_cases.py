@@ -12,11 +12,14 @@ PARTIES, FEW_DEALS, MANY_DEALS = 40, 300, 2_400
 # A request may read this much more for each byte of its answer, and a few records besides.
 GROWTH_MAX, RECORDS_BESIDES = 2, 100
 
-# These add up all that their reader may see, so they may grow as the ledger does, and no faster.
-TOTALS = re.compile(r"""
-    \w+\ /v1/reports/(catalogue|targets|scorecard|disclosure)$
-  | (exchange|regulator)\ /v1/(reports/market-(day|trend)$|books/(month|invoices)\?)
-""", re.VERBOSE)
+# These may grow as the ledger does, and no faster.
+TOTALS = (
+    r"\w+ /v1/reports/(catalogue|targets|scorecard|disclosure)$",  # They count all assets or listings.
+    r"(exchange|regulator) /v1/(reports/market-(day|trend)$|books/(month|invoices)\?)",  # They add up a period.
+    r"regulator /v1/reports/money$",  # It adds up the open orders.
+    r"\w+ /v1/reports/due$",  # It reads all open tasks, and shows those that the reader may see.
+    r"\w+ /v1/assets/\w+/customers\?",  # It reads the licences of this asset's holders.
+)
 UNCOUNTED = ("/readyz", "/healthz", "/metrics")  # They answer from memory.
 
 
@@ -26,24 +29,18 @@ class Cost:
     answer_bytes: int
 
 
-def measure(market: LargeMarket) -> dict[str, Cost]:
-    """The cost of each reader's second request. The first one may bring an index up to date."""
-    node, costs = market.network.nodes[0], {}
-    readers = {name: Reader(market.network, who) for name, who in READERS.items()}
+def measure(network: Network, targets: list[str]) -> dict[str, Cost]:
+    readers = {name: Reader(network, who) for name, who in READERS.items()}
     sizes = {}
-    for route, targets in questions(market).items():
-        for target in targets:
-            for name, reader in readers.items():
-                reader.get(target)
-                answer = reader.get(target)
-                expect(f"{target} answers the {name}, or refuses it: {answer.body[:300]!r}", answer.status in (200, 403, 404))
-                if route not in UNCOUNTED:
-                    sizes[name, target, route if route == "/v1/alert-cases/{id}" else target] = len(answer.body)
-    lines = re.findall(r'records_read reader=(\S+) target="?([^"\s]+)"? records=(\d+)', node.log())
+    for target in targets:
+        readers["regulator"].get(target)  # The first request may bring an index up to date.
+        for name, reader in readers.items():
+            answer = reader.get(target)
+            expect(f"{target} answers the {name}, or refuses it: {answer.body[:300]!r}", answer.status in (200, 403, 404))
+            sizes[name, target] = len(answer.body)
+    lines = re.findall(r'records_read reader=(\S+) target="?([^"\s]+)"? records=(\d+)', network.nodes[0].log())
     read = {(who, target): int(records) for who, target, records in lines}
-    for (name, target, label), size in sizes.items():
-        costs[f"{name} {label}"] = Cost(read[READERS[name], target], size)
-    return costs
+    return {f"{name} {target}": Cost(read[READERS[name], target], size) for (name, target), size in sizes.items()}
 
 
 def grows_too_fast(before: Cost, after: Cost, *, is_total: bool = False) -> bool:
@@ -58,13 +55,14 @@ def records_read(bin_dir: pathlib.Path) -> None:
         network.start()
         market = LargeMarket(network, parties=PARTIES)
         market.grow(FEW_DEALS)
-        few = measure(market)
+        targets = [target for route, own in questions(market).items() if route not in UNCOUNTED for target in own]
+        few = measure(network, targets)
         market.grow(MANY_DEALS)
-        many = measure(market)
+        many = measure(network, targets)
     census = "regulator /v1/reports/catalogue"
     expect("the count notices a route that reads every asset", grows_too_fast(few[census], many[census]))
     growing = [f"{request}: {few[request]}, then {many[request]}" for request in few
-               if grows_too_fast(few[request], many[request], is_total=bool(TOTALS.match(request)))]
+               if grows_too_fast(few[request], many[request], is_total=any(re.match(one, request) for one in TOTALS))]
     expect("no request grows faster than its answer, but these do:\n" + "\n".join(growing), not growing)
 
 

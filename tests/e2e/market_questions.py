@@ -35,7 +35,7 @@ BY_ID = {
 }
 # Further requests. One that begins with a question mark is added to its route.
 OTHERS = {
-    "assets": ["?q={word}", "?owner={organisation}", "?for_sale=true&{page}"],
+    "assets": ["?q={word}", "?owner={organisation}", "?content={content}", "?for_sale=true&{page}"],
     "assets/{code}/customers": ["assets/{bestseller}/customers?{page}"],
     "assets/{code}/history": ["assets/{bestseller}/history?{page}"],
     "assets/{code}/editions/{number}": ["assets/{series}/editions/2"],
@@ -45,13 +45,13 @@ OTHERS = {
     "hosts/{organisation}/uploader": ["?key={key}"],
     "journal": ["?order=desc&{page}", "?asset={code}"],
     "market/listings": ["?open=true&q={word}", "?asset={code}"],
-    "market/orders": ["?asset={code}", "?delivered=true&{page}"],
+    "market/orders": ["?asset={code}", "?delivered={content}", "?status=FUNDED&{page}"],
     "organisations/{id}/commitments": ["organisations/{organisation}/commitments?key={key}"],
     "products/preview": ["?from={code}"],
     "proofs/consistency": ["?from=1&to={height}"],
     "proofs/state": ["?key=order/{order}"],
     "proofs/trade": ["?id={order}"],
-    "records": ["?key=order/{order}", "?key=asset/&{page}"],
+    "records": ["?key=order/{order}", "?key=asset/&{page}", "?key=order/&{page}"],
     "reports/descendants": ["?asset={code}"],
     "rights": ["?asset={code}"],
     "rules/{table}": ["rules/form"],
