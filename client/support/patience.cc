@@ -25,7 +25,8 @@ Poll::Clock::duration Poll::pause_after(Clock::duration elapsed) const {
 }
 
 bool awaits_task_index(const Error& error) {
-    return error.code == Code::kTimeout && error.context.find("index of tasks") != std::string::npos;
+    return error.code == Code::kTimeout &&
+           error.context.find("index of tasks") != std::string::npos;
 }
 
 bool Patience::allows_retry(const Error& error, Clock::time_point now) {

@@ -17,7 +17,8 @@ constexpr std::string_view kBlocksFolder = "blocks";
 constexpr std::string_view kTombstonesFolder = "state/tombstones";
 // A store is derived only from those before it. All but the first are LevelDB databases.
 constexpr std::array<std::string_view, 7> kStoreFolders{
-    kStateFolder, kBlocksFolder, kTombstonesFolder, "index", "index-alerts", "index-search", "index-subjects"};
+    kStateFolder,   kBlocksFolder,  kTombstonesFolder, "index",
+    "index-alerts", "index-search", "index-subjects"};
 
 struct StoredFile {
     std::string folder;  // one of kStoreFolders

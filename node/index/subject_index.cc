@@ -73,11 +73,13 @@ struct SubjectIndex::Replaced {
     // ORDER: the store first. The writer notes an entry here before it takes it from the store.
     Result<Entries> read(const IndexStore& store, const KvRange& range) {
         SANQUAN_TRY_ASSIGN(auto stored, store.scan(range));
-        Entries page(std::make_move_iterator(stored.begin()), std::make_move_iterator(stored.end()));
+        Entries page(std::make_move_iterator(stored.begin()),
+                     std::make_move_iterator(stored.end()));
         const std::lock_guard lock(mutex);
         auto old = entries.upper_bound(std::max(range.prefix, range.after));
         for (std::size_t left = range.limit;
-             left > 0 && old != entries.end() && old->first.starts_with(range.prefix); --left, ++old) {
+             left > 0 && old != entries.end() && old->first.starts_with(range.prefix);
+             --left, ++old) {
             page[old->first] = old->second;
         }
         while (page.size() > range.limit) {
@@ -113,6 +115,14 @@ Result<SubjectIndex::Level> SubjectIndex::open(Clock::duration patience) {
     return Level{*std::move(state), read};
 }
 
+Result<std::optional<SubjectIndex::Level>> SubjectIndex::open_if_sound() {
+    auto level = open();
+    if (!level && level.error().code == Code::kTimeout) {
+        return tl::unexpected(level.error());
+    }
+    return level ? std::optional(*std::move(level)) : std::nullopt;
+}
+
 SubjectIndex::Clock::duration SubjectIndex::take_turn() {
     using namespace std::chrono_literals;
     const std::unique_lock lock(mutex_, std::try_to_lock);
@@ -122,7 +132,7 @@ SubjectIndex::Clock::duration SubjectIndex::take_turn() {
     const auto state = work_until(Clock::now() + 50ms);
     if (!state) {
         log(LogLevel::kWarn, "subjects_behind", {{"why", to_string(state.error())}});
-        return 1min;
+        return 10s;
     }
     // An order that is placed and settled within the pause is filed only once.
     return *state ? 1'000ms : 5ms;

@@ -35,6 +35,8 @@ class SubjectIndex final : public Follower::Index {
 
     // The present state with its lists. kTimeout if they are not complete after so much work; kIo.
     Result<Level> open(Clock::duration patience = kPatience);
+    // The same, but nothing if its disk fails. Deadlines run on meanwhile, so the caller scans the state.
+    Result<std::optional<Level>> open_if_sound();
 
     Clock::duration take_turn() override;
 

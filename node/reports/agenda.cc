@@ -95,9 +95,7 @@ Agenda::Agenda(const Source& from, const Options& options, const TaskQuery* quer
       // One row more than a page shows whether another page follows.
       rows_max_(query == nullptr ? options.top.value_or(kItemsShown) : query->limit + 1) {}
 
-bool Agenda::is_news(std::uint64_t since_ms) const {
-    return shortfall(since_ms, now_ms) < kNewsMs;
-}
+bool Agenda::is_news(std::uint64_t since_ms) const { return shortfall(since_ms, now_ms) < kNewsMs; }
 
 bool Agenda::fits(const Item& item) const {
     if (query_ == nullptr) {

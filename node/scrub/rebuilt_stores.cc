@@ -32,8 +32,8 @@ Result<fs::path> exchange_stores(const fs::path& directory) {
     SANQUAN_TRY(env.sync_directory(rebuilt));
     SANQUAN_TRY(env.sync_directory(directory));
     // All of these speak of the old stores.
-    for (const char* name : {"index", "index-alerts", "index-search", "index-subjects", "join", "last-backup",
-                             "repair", "scrub", "state-suspect"}) {
+    for (const char* name : {"index", "index-alerts", "index-search", "index-subjects", "join",
+                             "last-backup", "repair", "scrub", "state-suspect"}) {
         SANQUAN_TRY(move_if_present(directory / name, replaced / name));
     }
     for (const char* name : {"state", "blocks"}) {

@@ -84,8 +84,8 @@ void add_state(Sheet& sheet, const StateStore::Figures& state) {
 
 void add_storage_faults(Sheet& sheet) {
     auto faults = storage_faults();
-    for (const char* store :
-         {"blocks", "state", "tombstones", "index", "index-alerts", "index-search", "index-subjects"}) {
+    for (const char* store : {"blocks", "state", "tombstones", "index", "index-alerts",
+                              "index-search", "index-subjects"}) {
         sheet.counter("sanquan_storage_faults_total",
                       "Reads and writes that failed or found damage.", number(faults[store]),
                       {{"store", store}});

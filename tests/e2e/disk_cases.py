@@ -82,6 +82,8 @@ def check_index_writes(victim, play):
         for store, target in (("index-alerts", ALERTS), ("index-search", SEARCH + asset)):
             wait_for(f"{target} fails", lambda target=target: victim.read.ask(target).status >= 500)
             victim.reports(store)
+        for target in ("/v1/waiting", "/v1/waiting?limit=5"):
+            expect("an inbox answers without its index", victim.read.ask(target).status == 200)
     with victim.failing("UNWRITABLE", "index/"):
         victim.network.submit(1, node=victim.node)
         expect("the journal admits that it is behind", victim.read.ask(JOURNAL).status >= 500)

@@ -97,7 +97,9 @@ def serves_the_present(trade: Trade, sale: Json, order: str) -> None:
     network = trade.network
     alone = ("--node", network.validators[0].name)
     trade.run(BUYER, *alone, "waiting")
-    network.cli(*alone, "report", "due", "--as", "regulator")
+    pruned, whole = (network.cli("--node", node.name, "report", "due", "--within", "3650", "--csv", "--as", "regulator").stdout
+                     for node in (network.validators[0], network.audits[0]))
+    expect("the tasks that were indexed after pruning are those of the archive", sale["asset"] in pruned and pruned == whole)
     expect("the search finds the old dataset", sale["listing"] in trade.run(BUYER, *alone, "market", "search", "rain").stdout)
     recent = network.height() - 10
     network.cli(*alone, "get", f"/v1/journal?from={recent}", "--as", "regulator")
@@ -188,6 +190,7 @@ def pruning(bin_dir: str) -> None:
             first = validator.data / "state" / f"state-{0:020}.log"
             wait_for("it removes the dead part of its state", lambda: network.submit(12, connections=1) and not first.exists())
             validator.kill()
+            shutil.rmtree(validator.data / "index-subjects")
             network.start([validator])
             expect("status names the archive", f"{archive.name} is an archive node" in network.cli("status").stdout)
             asks_the_archive(trade, old_questions(trade, sale, issued["id"], signed), sale["asset"])

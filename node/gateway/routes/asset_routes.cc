@@ -429,7 +429,8 @@ void add_asset_routes(Router& router, const RouteContextPtr& context) {
          "/v1/assets/{code}/trace",
          {},
          public_list(router, context, [context](const Call& call, const MaybeViewer& viewer) {
-             return trace_answer(context->ledger, context->indexes->history(), context->indexes->subjects(), call, viewer);
+             return trace_answer(context->ledger, context->indexes->history(),
+                                 context->indexes->subjects(), call, viewer);
          })});
     router.add(
         {"GET",

@@ -66,7 +66,8 @@ Result<Answer> list_holdings(const RouteContext& context, const Call& call, cons
     const std::string ending = '/' + viewer.organisation;
     SANQUAN_TRY_ASSIGN(const std::size_t limit, read_limit(call));
     const auto cursor = call.parameter("cursor");
-    if (cursor && (cursor->size() != kAssetCodeBytes + ending.size() || !cursor->ends_with(ending))) {
+    if (cursor &&
+        (cursor->size() != kAssetCodeBytes + ending.size() || !cursor->ends_with(ending))) {
         return tl::unexpected(bad_cursor());
     }
     namespace subjects = reports::subjects;
@@ -74,7 +75,9 @@ Result<Answer> list_holdings(const RouteContext& context, const Call& call, cons
     const Bytes own = subjects::list(subjects::Shelf::kRights, viewer.organisation);
     Page page{stamp_of(level.state), {}, cursor.value_or("")};
     while (page.items.size() < limit && page.scanned < kRightsReadMax) {
-        SANQUAN_TRY_ASSIGN(const auto rights, subjects::keys_in(level.read, own, "right/" + page.next_cursor, limit - page.items.size()));
+        SANQUAN_TRY_ASSIGN(const auto rights,
+                           subjects::keys_in(level.read, own, "right/" + page.next_cursor,
+                                             limit - page.items.size()));
         if (rights.empty()) {
             page.next_cursor.clear();
             break;
@@ -83,7 +86,9 @@ Result<Answer> list_holdings(const RouteContext& context, const Call& call, cons
             page.next_cursor = split_key(key).id;
             ++page.scanned;
             const std::string asset = page.next_cursor.substr(0, kAssetCodeBytes);
-            if (auto shown = level.state.view->get(key) ? own_holding(level.state, context, call, asset, viewer) : ShownHolder()) {
+            if (auto shown = level.state.view->get(key)
+                                 ? own_holding(level.state, context, call, asset, viewer)
+                                 : ShownHolder()) {
                 page.items.push_back(*std::move(shown));
             }
         }

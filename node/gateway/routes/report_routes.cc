@@ -82,8 +82,7 @@ Result<Subjects> subjects_for(const RouteContext& context, Report report, bool i
     if (!is_present || (report != reports::due && report != reports::waiting)) {
         return Subjects();
     }
-    SANQUAN_TRY_ASSIGN(auto level, context.indexes->subjects().open());
-    return Subjects(std::move(level));
+    return context.indexes->subjects().open_if_sound();
 }
 
 Result<journal::Tables> make_tables(Report report, const reports::Source& whole,

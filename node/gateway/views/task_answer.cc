@@ -67,13 +67,12 @@ bool asks_for_task_page(const Call& call) {
     return has_any_parameter(call, {"limit", "cursor", "q", "kind", "sector", "late", "order"});
 }
 
-Result<Answer> task_answer(const LedgerService& ledger, Indexes& indexes,
-                           const Call& call, const Viewer& viewer,
-                           const reports::Options& options) {
+Result<Answer> task_answer(const LedgerService& ledger, Indexes& indexes, const Call& call,
+                           const Viewer& viewer, const reports::Options& options) {
     SANQUAN_TRY_ASSIGN(const auto query, read_task_query(call));
-    SANQUAN_TRY_ASSIGN(const auto level, indexes.subjects().open());
+    SANQUAN_TRY_ASSIGN(const auto level, indexes.subjects().open_if_sound());
     const journal::Journal& history = indexes.history();
-    const PastState now{level.state, [] { return Status(); }};
+    const PastState now{level ? level->state : ledger.state(), [] { return Status(); }};
     Period period;
     SANQUAN_TRY_ASSIGN(period.to, load_stamp(ledger, now.state.height));
     SANQUAN_TRY_ASSIGN(period.zone_minutes, zone_of(call));
@@ -84,10 +83,12 @@ Result<Answer> task_answer(const LedgerService& ledger, Indexes& indexes,
     };
     const VisibleJournal rows(history, now.state, viewer);
     const contracts::Context context = contracts::question_context(block);
-    const reports::Source whole{state, scan, context, rows, period.from, make_reader(now.state, viewer)};
+    const reports::Source whole{state, scan,        context,
+                                rows,  period.from, make_reader(now.state, viewer)};
     reports::Options own = options;
     own.party = viewer.organisation;
-    SANQUAN_TRY_ASSIGN(const auto source, reports::subjects::narrow(whole, own, level.read));
+    SANQUAN_TRY_ASSIGN(const auto source, level ? reports::subjects::narrow(whole, own, level->read)
+                                                : Result<reports::Source>(whole));
     SANQUAN_TRY_ASSIGN(auto page, reports::tasks(source, own, query));
     return table_answer(
         call, *now.state.view,

@@ -11,7 +11,7 @@ namespace sanquan::node {
 bool asks_for_task_page(const Call& call);
 
 // kBadRequest, and kTooLong when the state is larger than one request may read.
-Result<Answer> task_answer(const LedgerService& ledger, Indexes& indexes,
-                           const Call& call, const Viewer& viewer, const reports::Options& options);
+Result<Answer> task_answer(const LedgerService& ledger, Indexes& indexes, const Call& call,
+                           const Viewer& viewer, const reports::Options& options);
 
 }  // namespace sanquan::node

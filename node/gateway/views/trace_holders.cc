@@ -23,8 +23,8 @@
 #include "node/index/catalogue_entry.h"
 #include "node/reports/deals/licence_bar.h"
 #include "node/reports/erasure.h"
-#include "node/reports/subjects/selection.h"
 #include "node/reports/owner_notices.h"
+#include "node/reports/subjects/selection.h"
 
 namespace sanquan::node {
 namespace {
@@ -146,7 +146,8 @@ json::object TraceHolders::asset_json(const std::string& code) {
             {"holders_left_off", has_more}};
 }
 
-void TraceHolders::add_deletions(const reports::Source& source, SubjectIndex& subjects, json::object& trace) const {
+void TraceHolders::add_deletions(const reports::Source& source, SubjectIndex& subjects,
+                                 json::object& trace) const {
     std::map<std::string, json::object*> reached;
     std::vector<std::string> codes;
     const auto consider = [&](json::value& shown) {
@@ -165,7 +166,9 @@ void TraceHolders::add_deletions(const reports::Source& source, SubjectIndex& su
     const bool guards_people = has_role(state_, reader, wire::CYBER_SECURITY_AUTHORITY);
     // These lists only grow, so those of a later block serve too. While they are being built, the scan answers.
     const auto level = subjects.open();
-    const reports::Source holders = level ? reports::subjects::narrow_to_holders(source, codes, level->read).value_or(source) : source;
+    const reports::Source holders =
+        level ? reports::subjects::narrow_to_holders(source, codes, level->read).value_or(source)
+              : source;
     const auto owed =
         reports::owed_deletions(holders, [&](const std::string& code, const std::string& holder) {
             return reached.contains(code) && (guards_people || holder == reader ||

@@ -23,7 +23,8 @@ class TraceHolders {
     boost::json::object asset_json(const std::string& code);
 
     // Adds `deletions` to the trace's asset and products, as far as a withdrawal of consent reaches them.
-    void add_deletions(const reports::Source& source, SubjectIndex& subjects, boost::json::object& trace) const;
+    void add_deletions(const reports::Source& source, SubjectIndex& subjects,
+                       boost::json::object& trace) const;
 
     // For Answer::work.
     [[nodiscard]] double work() const;

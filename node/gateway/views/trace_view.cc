@@ -19,10 +19,10 @@
 #include "node/gateway/views/asset_access.h"
 #include "node/gateway/views/lineage.h"
 #include "node/gateway/views/present_time.h"
+#include "node/gateway/views/reader_rows.h"
 #include "node/gateway/views/report_source.h"
 #include "node/gateway/views/trace_holders.h"
 #include "node/reports/deals/deal_tables.h"
-#include "node/gateway/views/reader_rows.h"
 #include "node/reports/owner_notices.h"
 
 namespace sanquan::node {

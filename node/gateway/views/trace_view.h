@@ -2,8 +2,8 @@
 #pragma once
 
 #include "node/gateway/views/viewer.h"
-#include "node/index/subject_index.h"
 #include "node/index/history_index.h"
+#include "node/index/subject_index.h"
 
 namespace sanquan::node {
 

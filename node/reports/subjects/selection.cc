@@ -162,7 +162,8 @@ Result<Source> narrow(const Source& whole, const Options& options, const ReadEnt
     return with_only(whole, std::move(gathered));
 }
 
-Result<Source> narrow_to_holders(const Source& whole, const std::vector<std::string>& assets, const ReadEntries& read) {
+Result<Source> narrow_to_holders(const Source& whole, const std::vector<std::string>& assets,
+                                 const ReadEntries& read) {
     SelectedKeys gathered;
     const auto keep = [&](ByteView record, ByteView /*leads*/) { gathered.emplace(record); };
     for (const std::string& code : assets) {

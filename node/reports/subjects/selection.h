@@ -14,6 +14,7 @@ namespace sanquan::reports::subjects {
 Result<Source> narrow(const Source& whole, const Options& options, const ReadEntries& read);
 
 // A source that has only the grants and the delivered orders of these assets, which is all that `owed_deletions` needs.
-Result<Source> narrow_to_holders(const Source& whole, const std::vector<std::string>& assets, const ReadEntries& read);
+Result<Source> narrow_to_holders(const Source& whole, const std::vector<std::string>& assets,
+                                 const ReadEntries& read);
 
 }  // namespace sanquan::reports::subjects

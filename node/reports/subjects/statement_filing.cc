@@ -50,7 +50,8 @@ class StatementFiler {
             (is({"party"}) && terms.subject().starts_with("asset/"))) {
             filer_.add(list(Shelf::kUsers, subject_.asset), window_);
         } else if (is({"party", "subject", "seller", "buyer"})) {
-            tell_all({subject_.organisation, subject_.seller, subject_.second_seller, subject_.buyer});
+            tell_all(
+                {subject_.organisation, subject_.seller, subject_.second_seller, subject_.buyer});
             tell_all(subject_.parties);
         } else if (is({"venue"})) {
             filer_.tell(subject_.exchange, window_);
@@ -122,7 +123,8 @@ void file_statement(Filer& filer, const wire::StatementRecord& statement) {
     file_by_form(filer, statement);
     const bool is_question = statement.terms().due_ms() != 0;
     const std::uint64_t end_ms = statement.terms().valid_until_ms();
-    if (statement.ended_ms() != 0 || statement.answered_ms() != 0 || (!is_question && end_ms == 0)) {
+    if (statement.ended_ms() != 0 || statement.answered_ms() != 0 ||
+        (!is_question && end_ms == 0)) {
         return;
     }
     const Window window = is_question ? until(end_ms == 0 ? UINT64_MAX : end_ms) : around(end_ms);
@@ -133,7 +135,8 @@ void file_statement(Filer& filer, const wire::StatementRecord& statement) {
         actors.add_actor("party");
         return;
     }
-    for (const auto* group : {&statement.answer_rule().by(), &statement.answer_rule().stand_ins()}) {
+    for (const auto* group :
+         {&statement.answer_rule().by(), &statement.answer_rule().stand_ins()}) {
         for (const std::string& actor : *group) {
             actors.add_actor(actor);
         }

@@ -80,7 +80,8 @@ std::string Game::compare_inboxes(std::set<std::string>& kinds) const {
         players.play(*turn);
         oracle.follow(ledger.written());
         if (dice.one_in(kTurnsPerComparison)) {
-            const TimeMs time{ledger.now_ms() + (dice.number({0, 0, 0, 2, 13, 27, 350}) * kQuietDayMs)};
+            const TimeMs time{ledger.now_ms() +
+                              (dice.number({0, 0, 0, 2, 13, 27, 350}) * kQuietDayMs)};
             difference = oracle.difference(ledger.written(), ledger.chain(), ledger.height(), time);
         }
     }

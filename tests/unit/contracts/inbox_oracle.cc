@@ -86,14 +86,17 @@ std::string InboxOracle::difference(const Overlay& state, const Chain& chain, He
     const std::uint64_t days = kOracleDays.at(calls_++ % kOracleDays.size());
     for (const std::string& party : parties) {
         const reports::Source whole{
-            state, scan, now, rows, Height{1}, {party.empty() ? "READER" : party, true, true, may, may}};
+            state, scan,      now,
+            rows,  Height{1}, {party.empty() ? "READER" : party, true, true, may, may}};
         const reports::Options options{.party = party, .within_days = days};
         const auto expected = task_lines(whole, options, kinds_);
-        const auto found = task_lines(*reports::subjects::narrow(whole, options, read), options, kinds_);
+        const auto found =
+            task_lines(*reports::subjects::narrow(whole, options, read), options, kinds_);
         std::vector<std::string> odd;
         std::ranges::set_symmetric_difference(expected, found, std::back_inserter(odd));
         if (!odd.empty()) {
-            return "within " + std::to_string(days) + " days, the list of " + whole.reader.organisation +
+            return "within " + std::to_string(days) + " days, the list of " +
+                   whole.reader.organisation +
                    (expected.contains(odd.front()) ? " lacks " : " wrongly has ") + odd.front();
         }
     }

@@ -7,8 +7,8 @@
 #include <sstream>
 
 #include "tests/support/catch.h"
-#include "tests/unit/contracts/inbox_oracle.h"
 #include "tests/support/sample_genesis.h"
+#include "tests/unit/contracts/inbox_oracle.h"
 
 namespace sanquan::contracts::testing {
 
@@ -64,7 +64,8 @@ class Runner {
     }
 
     void compare_inboxes() {
-        CHECK(inboxes_.difference(world_->state(), world_->chain(), world_->context().height, world_->time()) == "");
+        CHECK(inboxes_.difference(world_->state(), world_->chain(), world_->context().height,
+                                  world_->time()) == "");
     }
 
     // Whatever happened, every invariant holds over all that it left.
@@ -233,7 +234,8 @@ class Runner {
         REQUIRE(vocabulary_.questions.contains(function));
         CHECK(vocabulary_.questions.at(function)(*world_, arguments) == expected.code);
         // These stories stop wherever a rare task waits, which random games seldom reach.
-        if (rules_ == kNewestRules && (function == "due" || function == "told" || function == "advice")) {
+        if (rules_ == kNewestRules &&
+            (function == "due" || function == "told" || function == "advice")) {
             compare_inboxes();
         }
     }

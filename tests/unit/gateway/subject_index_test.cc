@@ -27,7 +27,8 @@ StateWrites numbered_orders(int first, int end, wire::OrderStatus status = wire:
     return writes;
 }
 
-std::size_t sellers_subjects(const Result<SubjectIndex::Level>& level, lists::Outlook outlook = {}) {
+std::size_t sellers_subjects(const Result<SubjectIndex::Level>& level,
+                             lists::Outlook outlook = {}) {
     REQUIRE(level.has_value());
     std::size_t count = 0;
     REQUIRE(lists::visit_current(level->read, lists::list(lists::Shelf::kParty, "seller"), outlook,
@@ -38,7 +39,8 @@ std::size_t sellers_subjects(const Result<SubjectIndex::Level>& level, lists::Ou
 
 }  // namespace
 
-TEST_CASE("a half-built index of subjects refuses, and goes on after a restart", "[gateway][subjects]") {
+TEST_CASE("a half-built index of subjects refuses, and goes on after a restart",
+          "[gateway][subjects]") {
     const std::filesystem::path folder = "subject-index-test";
     std::filesystem::remove_all(folder);
     KeptLedger ledger;
