@@ -188,6 +188,7 @@ Asked target_of(const std::string& path, const std::string& id, const KeyId& key
         {"/v1/rules/{table}", {"/v1/rules/form", "/v1/rules/none"}},
         {"/v1/statements/{id}",
          {std::string("/v1/statements/") + kStatement, "/v1/statements/ST-1"}},
+        {"/v1/products/preview", {"/v1/products/preview?from=" + asset, "/v1/products/preview"}},
         {"/v1/access", {"/v1/access?asset=" + asset, "/v1/access"}},
         {"/v1/open/{code}", {"/v1/open/" + asset, "/v1/open/" + asset + "?edition=0"}},
         {"/v1/services/{organisation}", {"/v1/services/X-AUDITOR", "/v1/services/X-NOBODY"}},
