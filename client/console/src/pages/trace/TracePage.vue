@@ -5,8 +5,8 @@ import { computed, ref } from 'vue';
 import { AssetName, LoadState, NoticeBar, editionText, get, go, link, me, route, t, useLoad, word } from '../../frame';
 import OwnerList from '../../shared/assets/OwnerList.vue';
 import FileDigest from '../../shared/forms/FileDigest.vue';
-import TraceView from './TraceView.vue';
-import { standingText } from './words';
+import TraceView from '../../shared/trace/TraceView.vue';
+import { standingText } from '../../shared/trace/words';
 
 const subject = route.id;
 const typed = ref(subject);

@@ -2,10 +2,10 @@
 // Those who hold a right to one asset, and what they gave for it.
 import type { api } from '@sanquan/client';
 import { AssetName, PartyName, date, percent, t } from '../../frame';
-import { barText } from '../../shared/assets/bar';
-import OwnerList from '../../shared/assets/OwnerList.vue';
-import ActionButtons from '../../shared/forms/ActionButtons.vue';
-import SomeOf from '../../shared/lists/SomeOf.vue';
+import { barText } from '../assets/bar';
+import OwnerList from '../assets/OwnerList.vue';
+import ActionButtons from '../forms/ActionButtons.vue';
+import SomeOf from '../lists/SomeOf.vue';
 import { proofAction } from './proof-form';
 import { basisText } from './words';
 

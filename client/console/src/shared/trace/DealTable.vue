@@ -3,7 +3,7 @@
 import type { api } from '@sanquan/client';
 import { computed } from 'vue';
 import { AssetName, NoticeBar, PartyName, date, explain, money, partyName, t } from '../../frame';
-import SomeOf from '../../shared/lists/SomeOf.vue';
+import SomeOf from '../lists/SomeOf.vue';
 import { hiddenText, noIncomeText, priceText } from './words';
 
 defineProps<{ trace: api.Trace }>();

@@ -2,8 +2,8 @@
 // One asset's products, holders and deals.
 import type { api } from '@sanquan/client';
 import { LoadState, NoticeBar, SignInPrompt, get, me, t, useLoad } from '../../frame';
-import ActionDialog from '../../shared/forms/ActionDialog.vue';
-import ProvenancePicture from '../../shared/provenance/ProvenancePicture.vue';
+import ActionDialog from '../forms/ActionDialog.vue';
+import ProvenancePicture from '../provenance/ProvenancePicture.vue';
 import DealTable from './DealTable.vue';
 import HolderTable from './HolderTable.vue';
 

@@ -1,7 +1,7 @@
 // Collects the vouchers for a proof of a right, and leaves out each one that would show another customer.
 import { shownKeys, verifyVoucher, type wire } from '@sanquan/client';
 import { Problem } from '../../frame';
-import { chain, prove } from '../../shared/vouchers/prove';
+import { chain, prove } from '../vouchers/prove';
 import type { Answer } from './proof-claim';
 
 // BOUND: more would not fit on one sheet of paper.

@@ -1,6 +1,6 @@
 // The form that asks for a proof of a right: which party, on which day, and which edition.
 import { assetTitle, clock, isoDay, ledgerTime, t, zone } from '../../frame';
-import { action, type Field } from '../../shared/forms/form';
+import { action, type Field } from '../forms/form';
 
 const EDITION_MAX = 2 ** 32 - 1;
 

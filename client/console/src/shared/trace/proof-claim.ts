@@ -1,7 +1,7 @@
 // Asks the node whether a party could use an edition at a moment, as client/cli/proofs/right_proof.cc does.
 import type { api } from '@sanquan/client';
 import { get, Problem, t } from '../../frame';
-import { pause } from '../../shared/vouchers/prove';
+import { pause } from '../vouchers/prove';
 
 /** Edition 0 is the one that was newest then. */
 export type Question = { asset: string; holder: string; edition: number; time: number };

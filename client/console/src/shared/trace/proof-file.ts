@@ -1,10 +1,10 @@
 // Saves a proof of a right as one page, once it has verified. docs/reference/proof-of-right.md has the format.
 import { verifyVoucher } from '@sanquan/client';
 import { download, isoDay, Problem, t } from '../../frame';
-import { check } from '../../shared/vouchers/check';
-import { coverPage, element, escaped, originRows } from '../../shared/vouchers/cover';
-import { chain } from '../../shared/vouchers/prove';
-import { readRight, rightClaim, type RightClaim, rightWords } from '../../shared/vouchers/right';
+import { check } from '../vouchers/check';
+import { coverPage, element, escaped, originRows } from '../vouchers/cover';
+import { chain } from '../vouchers/prove';
+import { readRight, rightClaim, type RightClaim, rightWords } from '../vouchers/right';
 import { type Answer, loadAnswer, type Question } from './proof-claim';
 import { gatherEvidence } from './proof-evidence';
 
