@@ -97,9 +97,10 @@ def serves_the_present(trade: Trade, sale: Json, order: str) -> None:
     network = trade.network
     alone = ("--node", network.validators[0].name)
     trade.run(BUYER, *alone, "waiting")
-    pruned, whole = (network.cli("--node", node.name, "report", "due", "--within", "3650", "--csv", "--as", "regulator").stdout
+    pruned, whole = (json.loads(network.cli("--node", node.name, "get", "/v1/reports/due?within=3650", "--as", "regulator").stdout)
                      for node in (network.validators[0], network.audits[0]))
-    expect("the tasks that were indexed after pruning are those of the archive", sale["asset"] in pruned and pruned == whole)
+    expect("the old dataset has tasks", sale["asset"] in str(pruned["tables"]))
+    expect("the tasks that were indexed after pruning are those of the archive", pruned["tables"] == whole["tables"])
     expect("the search finds the old dataset", sale["listing"] in trade.run(BUYER, *alone, "market", "search", "rain").stdout)
     recent = network.height() - 10
     network.cli(*alone, "get", f"/v1/journal?from={recent}", "--as", "regulator")
