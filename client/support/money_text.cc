@@ -7,11 +7,10 @@
 #include <cstddef>
 #include <utility>
 
+#include "ledger/display/numerals.h"
+
 namespace sanquan::inline support {
 namespace {
-
-// ISO 4217 has no currency with more decimals. Test money has 18.
-constexpr unsigned kPaddedDecimalsMax = 4;
 
 constexpr auto kSmallNumbers = std::to_array<std::string_view>(
     {"zero",     "one",     "two",     "three",     "four",     "five",    "six",
@@ -26,32 +25,12 @@ constexpr auto kThousands = std::to_array<std::string_view>(
 constexpr auto kCapitalDigits =
     std::to_array<std::string_view>({"零", "壹", "贰", "叁", "肆", "伍", "陆", "柒", "捌", "玖"});
 
-bool has_only_digits(std::string_view text) {
-    return !text.empty() && text.find_first_not_of("0123456789") == std::string_view::npos;
-}
+using numerals::has_only_digits;
+using numerals::split_at_point;
+using numerals::with_thousands;
+using numerals::without_leading_zeros;
 
 std::size_t digit_value(char digit) { return static_cast<std::size_t>(digit - '0'); }
-
-std::string_view without_leading_zeros(std::string_view digits) {
-    return digits.substr(std::min(digits.find_first_not_of('0'), digits.size() - 1));
-}
-
-// The digits before and after the decimal point.
-std::pair<std::string, std::string> split_at_point(std::string_view minor_units,
-                                                   unsigned exponent) {
-    const std::string digits = std::string(exponent + 1, '0').append(minor_units);
-    const std::size_t point = digits.size() - exponent;
-    return {std::string(without_leading_zeros(std::string_view(digits).substr(0, point))),
-            digits.substr(point)};
-}
-
-std::string with_thousands(std::string_view digits) {
-    std::string text;
-    for (std::size_t i = 0; i < digits.size(); ++i) {
-        text.append(i > 0 && (digits.size() - i) % 3 == 0 ? "," : "").push_back(digits[i]);
-    }
-    return text;
-}
 
 std::string english_number(std::string_view digits) {
     digits = without_leading_zeros(digits);
@@ -111,18 +90,7 @@ std::string english_yuan(const std::string& yuan, const std::string& fen) {
 }  // namespace
 
 std::string decimal_text(std::string_view minor_units, unsigned exponent) {
-    const std::size_t sign = minor_units.starts_with('-') || minor_units.starts_with('+') ? 1 : 0;
-    if (!has_only_digits(minor_units.substr(sign))) {
-        return std::string(minor_units);
-    }
-    auto [whole, fraction] = split_at_point(minor_units.substr(sign), exponent);
-    while (exponent > kPaddedDecimalsMax && fraction.size() > 2 && fraction.back() == '0') {
-        fraction.pop_back();
-    }
-    return std::string(minor_units.substr(0, sign))
-        .append(with_thousands(whole))
-        .append(fraction.empty() ? "" : ".")
-        .append(fraction);
+    return numerals::decimal(minor_units, exponent);
 }
 
 Result<Amount> parse_decimal(std::string_view text, unsigned exponent) {

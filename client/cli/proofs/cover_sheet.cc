@@ -161,19 +161,15 @@ std::string sheet_top(const Context& context, const VerifiedFact& subject) {
 
 }  // namespace
 
-// SECURITY: quotes are escaped too. Otherwise a title could pass for a data-voucher attribute.
-std::string html_element(std::string_view tag, std::string_view text, std::string_view style) {
-    std::ostringstream html;
-    html << '<' << tag << (style.empty() ? "" : " class=") << style << '>';
-    for (const char letter : text) {
-        if (std::string_view("<>&\"'").find(letter) == std::string_view::npos) {
-            html << letter;
-        } else {
-            html << "&#" << static_cast<int>(letter) << ';';
-        }
+std::string voucher_paper(const Context& context, Paper paper, const VerifiedFact& fact) {
+    const auto word = [&](std::string_view name) { return paper_word(name, context.chinese); };
+    paper.checks = {word("file"), word("verifier"), word("drop")};
+    paper.facts.emplace_back(word("network"), fact.network);
+    paper.facts.emplace_back(word("genesis"), fact.chain.id.hex());
+    if (fact.chain.profile == ChainProfile::kDemo) {
+        paper.facts.emplace_back(word("note"), word("demo"));
     }
-    html << "</" << tag << ">\n";
-    return html.str();
+    return paper_html(paper, context.chinese);
 }
 
 std::string page_opening(const Context& context, std::string_view title, std::string_view styles) {

@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "client/cli/shell/command.h"
+#include "ledger/display/paper.h"
 #include "ledger/proof/trade_voucher.h"
 
 namespace sanquan::cli {
@@ -31,8 +32,10 @@ std::string make_cover_sheet(const Context& context, const std::vector<Enclosure
 // The same for a trade's voucher, which needs no others.
 std::string make_cover_sheet(const Context& context, const VerifiedTrade& trade, ByteView voucher);
 
-// The parts of a cover sheet, for other pages that enclose vouchers. `text` and `title` are escaped, and `style` names a class.
-std::string html_element(std::string_view tag, std::string_view text, std::string_view style = "");
+// A paper that ends with how to verify the vouchers that the caller appends. `fact` is any of them.
+std::string voucher_paper(const Context& context, Paper paper, const VerifiedFact& fact);
+
+// The parts of a cover sheet, for other pages that enclose vouchers. `title` is escaped.
 std::string page_opening(const Context& context, std::string_view title,
                          std::string_view styles = "");
 std::string voucher_notice(const Context& context, const VerifiedFact& fact);

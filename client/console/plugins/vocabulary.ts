@@ -63,6 +63,8 @@ function source(): string {
     subjects: phrases(['ledger/model/actors.def'], 'SANQUAN_SUBJECT'),
     duties: duties(),
     rightSentences: wordRows('right_proof').map(([name, en, zh]) => [name, { en, zh }]),
+    paperWords: wordRows('paper').map(([name, en, zh]) => [name, { en, zh }]),
+    paperStyle: wordRows('paper_style'),
     headings: wordRows('inventory_headings').map(([name, term, others]) => [name, [term, name, ...others.split(' ')]]),
     headingParts: wordRows('heading_parts').flatMap(([part, words]) => words.split(' ').map((word) => [word, part])),
     headingPatterns: wordRows('heading_patterns').map(([field, kind, all]) => [

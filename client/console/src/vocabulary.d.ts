@@ -4,6 +4,8 @@ declare module 'virtual:vocabulary' {
   export const codes: Map<string, { en: string; zh: string }>;
   export const actors: typeof codes;
   export const subjects: typeof codes;
+  export const paperWords: typeof codes;
+  export const paperStyle: Map<string, string>;
   export const rightSentences: typeof codes;
   /** Each kind of task, with its English name. The node supplies the Chinese one. */
   export const duties: Map<string, { name: string; sentence: { en: string; zh: string } }>;

@@ -5,9 +5,10 @@ import { base64 } from './case-file';
 import { provenRecords } from './check';
 import { limits, tradeRows, tradeSentence } from './sentence';
 
-const HEAD = `<meta charset="utf-8">
+export const META = `<meta charset="utf-8">
 <meta name="viewport" content="width=device-width, initial-scale=1">
-<meta http-equiv="Content-Security-Policy" content="default-src 'none'; style-src 'unsafe-inline'">
+<meta http-equiv="Content-Security-Policy" content="default-src 'none'; style-src 'unsafe-inline'">`;
+const HEAD = `${META}
 <style>
 body { font: 15px/1.6 system-ui, sans-serif; color: #1a2433; max-width: 46rem; margin: 2.5rem auto; padding: 0 1rem; overflow-wrap: anywhere }
 h1 { margin: 0; padding-bottom: .5rem; border-bottom: 3px solid #12294a; font-size: 1.5rem }
@@ -23,6 +24,7 @@ aside { margin-top: 2rem; padding: .1rem 1.25rem; border: 1px solid #865200; bor
 /** SECURITY: quotes are escaped too. Otherwise a title could pass for a data-voucher attribute. */
 export const escaped = (words: string) => words.replace(/[<>&"']/g, (letter) => `&#${letter.charCodeAt(0)};`);
 export const element = (tag: string, words: string) => `<${tag}>${escaped(words)}</${tag}>`;
+export const enclosure = (voucher: Uint8Array) => `<div hidden data-voucher="${base64(voucher)}"></div>`;
 
 const row = ({ label, name = '', id = '' }: ReturnType<typeof tradeRows>[number]) =>
   `${element('dt', label)}<dd>${element('bdi', name)}${element('small', id)}</dd>`;
@@ -65,7 +67,7 @@ export function coverPage({ title, body, vouchers, isDemo }: Cover): string {
     ...body,
     isDemo ? element('p', demo) : '',
     vouchers.length ? `<aside>${checking().join('\n')}</aside>` : '',
-    ...vouchers.map((voucher) => `<div hidden data-voucher="${base64(voucher)}"></div>`),
+    ...vouchers.map(enclosure),
     '</html>\n',
   ].join('\n');
 }
