@@ -1472,6 +1472,61 @@ paths:
         "429": {$ref: "#/components/responses/Problem"}
         "503": {$ref: "#/components/responses/Problem"}
         "504": {$ref: "#/components/responses/Problem"}
+  /v1/reports/complaints:
+    get:
+      operationId: getComplaintsReport
+      tags: [reports]
+      summary: Orders with a complaint, by seller
+      security: [{challenge: []}, {certificate: []}]
+      parameters:
+        - {$ref: "#/components/parameters/From"}
+        - {$ref: "#/components/parameters/To"}
+        - {$ref: "#/components/parameters/Day"}
+        - {$ref: "#/components/parameters/At"}
+        - {$ref: "#/components/parameters/Zone"}
+        - {$ref: "#/components/parameters/Format"}
+        - {$ref: "#/components/parameters/Lang"}
+        - {name: sector, in: query, description: "Only this sector", schema: {type: string}}
+      responses:
+        "200": {$ref: "#/components/responses/Tables"}
+        "400": {$ref: "#/components/responses/Problem"}
+        "401": {$ref: "#/components/responses/Problem"}
+        "404": {$ref: "#/components/responses/Problem"}
+        "409": {$ref: "#/components/responses/Problem"}
+        "413": {$ref: "#/components/responses/Problem"}
+        "429": {$ref: "#/components/responses/Problem"}
+        "503": {$ref: "#/components/responses/Problem"}
+        "504": {$ref: "#/components/responses/Problem"}
+  /v1/reports/year:
+    get:
+      operationId: getYearReport
+      tags: [reports]
+      summary: The year's report as a page that prints on A4
+      security: [{challenge: []}, {certificate: []}]
+      parameters:
+        - {name: year, in: query, description: "In Beijing time; by default that of the newest block", schema: {type: integer}}
+        - {$ref: "#/components/parameters/At"}
+        - {$ref: "#/components/parameters/Lang"}
+      responses:
+        "200":
+          description: The page that `sanquan report year` saves, with the caller as its issuer
+          content:
+            application/json:
+              schema:
+                title: YearPage
+                type: object
+                required: [height, page]
+                properties:
+                  height: {$ref: "#/components/schemas/Number64"}
+                  page: {type: string, description: "HTML without scripts"}
+        "400": {$ref: "#/components/responses/Problem"}
+        "401": {$ref: "#/components/responses/Problem"}
+        "404": {$ref: "#/components/responses/Problem"}
+        "409": {$ref: "#/components/responses/Problem"}
+        "413": {$ref: "#/components/responses/Problem"}
+        "429": {$ref: "#/components/responses/Problem"}
+        "503": {$ref: "#/components/responses/Problem"}
+        "504": {$ref: "#/components/responses/Problem"}
   /v1/reports/disclosure:
     get:
       operationId: getDisclosureReport

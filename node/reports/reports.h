@@ -40,6 +40,8 @@ Result<journal::Tables> plan(const Source& source, const Options& options);
 Result<journal::Tables> requests(const Source& source, const Options& options);
 // Yearly disclosures and fee ceilings of public data, and the sellers that have not disclosed.
 Result<journal::Tables> disclosure(const Source& source, const Options& options);
+// The orders with a complaint in the period, and how they stand at its end.
+Result<journal::Tables> complaints_by_seller(const Source& source, const Options& options);
 // Points out of 100 for each platform and sector authority.
 Result<journal::Tables> scorecard(const Source& source, const Options& options);
 // What ends or is late, for whom.

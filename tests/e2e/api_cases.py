@@ -256,7 +256,7 @@ def statements(api, market):
         "form": "key-enterprise", "subject": subject, "evidence": stages.digest("decision")}}])
     wait_for("the node has it", lambda: api.ask("GET", f"/v1/statements/{made}").status == 200)
     for target in ("rules", "rules/form", "rules/requirement", "rules/label?key=sensor", f"statements?subject={subject}",
-                   "reports/targets", "reports/plan", "reports/requests", "reports/disclosure"):
+                   "reports/targets", "reports/plan", "reports/requests", "reports/disclosure", "reports/complaints", "reports/year"):
         api.good("GET", f"/v1/{target}", who=cast.REGULATOR)
     for target in ("rules/forms", "rules/form?key=none", "statements/ST-1"):
         api.refused(404, "NOT_FOUND", "GET", f"/v1/{target}", who=cast.REGULATOR)

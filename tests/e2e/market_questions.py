@@ -18,6 +18,7 @@ PLAIN = """
     assets/{code}/steps assets/{code}/sale catalogue/datasets/{code} open/{code} contents/{digest} keys/{key_id} time/{when}
     services/{organisation} balances/{organisation} blocks/{height} headers/{height} proofs/checkpoint proofs/trust
     reports/market-trend reports/market-day reports/catalogue reports/platforms reports/targets reports/plan reports/requests
+    reports/complaints reports/year
     reports/disclosure reports/scorecard reports/due reports/money reports/custody reports/reconciliation
     supply rules status checkpoints genesis evidence events"""
 PAGED = """

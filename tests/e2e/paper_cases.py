@@ -34,6 +34,8 @@ def check_evidence(trade: Trade, portal: Portal, url: str) -> str:
     trade.refused("BAD_REQUEST", BUYER, "papers", order, "--send", "empty")
     trade.refused("FORBIDDEN", HOST, "papers", order, "--papers", url)
     trade.run(BUYER, "trade", "complain", "--order", order, "--reason", "blank", "--evidence", sent["name"])
+    [counted] = trade.answer("regulator", "report", "complaints")["tables"][0]["rows"]
+    expect(f"the complaint is counted as open: {counted}", (counted["complaints"], counted["open"], counted["refunded"]) == ("1", "1", "0"))
     [saved] = trade.answer(HOST, "papers", order, "-o", "case")["saved"]
     expect("after the complaint the office has the picture", (trade.home(HOST) / saved).read_bytes() == PICTURE)
     [again] = trade.answer(BUYER, "papers", order, "--send", "截 图+1.exe")["papers"]

@@ -61,7 +61,7 @@ Status save_month(Context& context, MonthFlags flags) {
         context.say("Times are Beijing time. Money in escrow is not part of the balance.",
                     "时间均为北京时间。托管中的款项不计入余额。"));
     const std::string stem = (flags.folder / (party + '-' + query.month)).string();
-    SANQUAN_TRY(write_page_and_workbook(context, page, stem));
+    SANQUAN_TRY(write_page_and_workbook(make_month_page(context, page), page.sheets, stem));
 
     text += context.say("Saved the workbook {0}.xlsx and the printable page {0}.html\n",
                         "已保存工作簿 {0}.xlsx 和打印页 {0}.html\n", stem);

@@ -33,9 +33,6 @@ tr, footer { break-inside: avoid }
 
 // The title, or another column or table, says the same.
 bool is_repeated_column(const books::ReportSheet& sheet, const std::string& name) {
-    if (sheet.name.find('/') != std::string::npos) {  // a report's table, which has many parties
-        return false;
-    }
     if (sheet.name == "to_issue" || sheet.name == "to_receive") {
         return name == "month" ||
                name.starts_with(sheet.name == "to_issue" ? "issuer" : "customer");
@@ -96,7 +93,6 @@ std::string make_month_page(const Context& context, const MonthPage& page) {
     for (const std::string& note : page.notes) {
         html += html_element("p", note);
     }
-    html += page.charts;
     for (const books::ReportSheet& sheet : page.sheets) {
         html += sheet.rows.empty() ? "" : printed_table(context, sheet);
     }
@@ -111,14 +107,14 @@ std::string make_month_page(const Context& context, const MonthPage& page) {
     return html + "</html>\n";
 }
 
-Status write_page_and_workbook(const Context& context, const MonthPage& page,
+Status write_page_and_workbook(const std::string& page, const std::vector<books::ReportSheet>& sheets,
                                const std::filesystem::path& stem) {
     const Wait wait("writing the workbook", "正在写入工作簿");
-    SANQUAN_TRY_ASSIGN(const Bytes workbook, books::make_workbook(page.sheets));
+    SANQUAN_TRY_ASSIGN(const Bytes workbook, books::make_workbook(sheets));
     std::error_code shown_by_writing;
     std::filesystem::create_directories(stem.parent_path(), shown_by_writing);
     SANQUAN_TRY(replace_file(stem.string() + ".xlsx", workbook));
-    return replace_file(stem.string() + ".html", make_month_page(context, page));
+    return replace_file(stem.string() + ".html", page);
 }
 
 }  // namespace sanquan::cli

@@ -120,6 +120,7 @@ constexpr DeskCommand kDeskReports[] = {
     {"disclosure", "Yearly disclosures and fee ceilings of public data",
      "公共数据的年度披露和收费上限", "--as regulator", "top", Paging::kTop,
      "Nobody has made a disclosure.\n", "尚无年度披露。\n"},
+    {"complaints", "Orders with a complaint, by seller", "各卖方被投诉的订单", "--as regulator", "sector", Paging::kNone, "You can see no complaints.\n", "没有贵方可查看的投诉。\n"},
     {"scorecard", "Scores of platforms and sector authorities", "平台公司和行业主管部门考核",
      "--as regulator --csv > scorecard.csv"},
     {"due", "What ends soon or is late, and for whom", "各方即将到期或已逾期的事项",

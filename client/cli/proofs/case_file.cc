@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "client/books/workbook_writer.h"
+#include "client/cli/proofs/case_paper.h"
 #include "client/cli/proofs/cover_sheet.h"
 #include "client/support/answer.h"
 #include "client/support/base64.h"
@@ -28,13 +29,6 @@ namespace {
 using CaseLines = std::vector<std::vector<std::string>>;
 
 constexpr std::string_view kCaseMark = "<div hidden data-case-";
-constexpr std::string_view kCaseStyle = R"(<style>
-@page { size: A4 landscape }
-body { max-width: 70rem }
-table { width: 100%; border-collapse: collapse; font-size: 12px; margin-bottom: 1.5rem }
-th, td { border: 1px solid #d5dae1; padding: 3px 5px; text-align: left }
-</style>
-)";
 
 std::string case_part(std::string_view name, ByteView bytes) {
     return fmt::format("{}{}=\"{}\"></div>\n", kCaseMark, name, to_base64(bytes));
@@ -242,36 +236,28 @@ bool shows_row(const VerifiedTrade& trade, const boost::json::object& row) {
                (row.contains("amount") ? member_text(row, "amount") : "0");
 }
 
-Result<std::string> make_case_page(const Context& context, const CaseContent& content,
+Result<std::string> make_case_page(Context& context, const CaseContent& content,
                                    const VoucherCheck& check) {
     SANQUAN_TRY_ASSIGN(const auto is_trade, verify_case_rows(context, content, check));
     SANQUAN_TRY_ASSIGN(const auto signer, check(content.signer));
     auto sheets = books::make_sheets(content.answer, context, context.zone);
     std::erase_if(sheets, [](const auto& sheet) {
-        return sheet.name != "journal" && sheet.name != "movements";
+        return sheet.name != "journal" && sheet.name != "movements" && sheet.name != "deals" && sheet.name != "totals";
     });
     SANQUAN_TRY_ASSIGN(const Bytes workbook, books::make_workbook(sheets));
-    std::string page = page_opening(context, context.say("Case file", "案卷"), kCaseStyle);
-    for (const std::string& line : case_account(context, content.answer)) {
-        page += html_element("p", line);
-    }
-    page += fmt::format(
+    SANQUAN_TRY_ASSIGN(const auto office, decode<wire::OrganisationRecord>(signer.value, kVoucherBytesMax));
+    const wire::Text& name = office.name();
+    Paper paper = case_paper(context, content.answer, is_trade);
+    paper.issuer = (context.chinese && !name.zh().empty()) || name.en().empty() ? name.zh() : name.en();
+    paper.date = date_text(context.ledger_time(), context.zone);
+    paper.body += html_element("p", case_limits(context));
+    paper.body += fmt::format(
         "<p><a download=\"case.xlsx\" "
-        "href=\"data:application/octet-stream;base64,{}\">{}</a></p>\n<table>\n",
+        "href=\"data:application/octet-stream;base64,{}\">{}</a></p>\n",
         to_base64(workbook),
         context.say("Save the rows, with all columns, as a workbook",
                     "下载含全部栏目的流水工作簿"));
-    const char* tag = "th";
-    for (const auto& line : cited_lines(context, sheets, is_trade)) {
-        page += "<tr>";
-        for (const std::string& cell : line) {
-            page += html_element(tag, cell);
-        }
-        page += "</tr>\n";
-        tag = "td";
-    }
-    page += "</table>\n" + html_element("p", case_limits(context)) +
-            voucher_notice(context, signer) +
+    std::string page = voucher_paper(context, paper, signer) +
             case_part("tables", boost::json::serialize(content.answer.json())) +
             case_part("signer", content.signer);
     for (const Bytes& voucher : content.receipts) {

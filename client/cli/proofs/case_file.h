@@ -37,7 +37,7 @@ std::vector<std::string> case_account(const Context& context, const api::Tables&
 bool shows_row(const VerifiedTrade& trade, const boost::json::object& row);
 
 // The page without its last line. kProofInvalid if the rows contradict their proofs, so that nobody signs those.
-Result<std::string> make_case_page(const Context& context, const CaseContent& content,
+Result<std::string> make_case_page(Context& context, const CaseContent& content,
                                    const VoucherCheck& check);
 Bytes case_digest(const Chain& chain, ByteView page);
 std::string case_seal_line(ByteView voucher);

@@ -105,6 +105,18 @@ test('the month prints on two pages of A4, with its targets and its height', asy
   assert.equal(pdf.match(/\/Type \/Page\b/g).length, 2);
 });
 
+test('a button saves the same year’s report as its printed command', async () => {
+  const button = regulator.main.getByRole('button', { name: /Save the report for/ });
+  const [saved] = await Promise.all([regulator.page.waitForEvent('download'), button.click()]);
+  const path = await saved.path();
+  const file = await readFile(path, 'utf8');
+  assert.match(file, /Net turnover was CNY 80,100\.00.*Alerts raised: 3\./s);
+  const words = [.../<dd>sanquan (report year .* --as)/.exec(file)[1].split(' '), 'X-REGULATOR', '-o', `${path}.d`];
+  execFileSync(join(process.env.SANQUAN_BIN, 'sanquan'), ['--profile', stage.profile, ...words]);
+  const undated = (page) => page.replace(/<dd>[\d-]{10}</, '');
+  assert.equal(undated(await readFile(join(`${path}.d`, saved.suggestedFilename()), 'utf8')), undated(file));
+});
+
 test('a case begins without an alert, and its file verifies until somebody changes it', async () => {
   const { page } = regulator;
   const cli = (...words) =>

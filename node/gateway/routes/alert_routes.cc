@@ -7,6 +7,7 @@
 #include "node/gateway/views/alert_access.h"
 #include "node/gateway/views/listing.h"
 #include "node/gateway/views/table_answer.h"
+#include "node/gateway/routes/year_route.h"
 
 namespace sanquan::node {
 namespace {
@@ -184,6 +185,23 @@ Result<Answer> alert_feed(const LedgerService& ledger, AlertIndex& index, const 
 }
 
 }  // namespace
+
+Result<Sheet> load_alert_rules(const RouteContext& context, const Call& call, const Viewer& viewer) {
+    AlertIndex& index = context.indexes->alerts();
+    SANQUAN_TRY_ASSIGN(const AlertQuery query, read_alert_query(context.ledger, call, viewer));
+    SANQUAN_TRY_ASSIGN(const Period period, period_of(context.ledger, call));
+    SANQUAN_TRY(require_alerts(index, period.to.height));
+    journal::Table rules{"alerts", "交易预警", {{"rule", "规则"}}};
+    for (AlertPage page; page.next.place.height <= period.to.height;) {
+        SANQUAN_TRY_ASSIGN(page, load_alert_page(index, call, query, period, page.next));
+        const journal::Table found = alerts::alert_table(page.found);
+        const auto rule = std::ranges::find(found.columns, "rule", &journal::Column::name) - found.columns.begin();
+        for (const auto& row : found.rows) {
+            rules.rows.emplace_back().push_back(row[static_cast<std::size_t>(rule)]);
+        }
+    }
+    return Sheet{"alerts", period, {std::move(rules)}};
+}
 
 void add_alert_routes(Router& router, const RouteContextPtr& context) {
     const auto handler = [&](auto answer) {

@@ -15,11 +15,10 @@
 #include "node/reports/reports.h"
 #include "node/reports/subjects/open_orders.h"
 #include "node/reports/subjects/selection.h"
+#include "node/gateway/routes/year_route.h"
 
 namespace sanquan::node {
 namespace {
-
-using Report = Result<journal::Tables> (*)(const reports::Source&, const reports::Options&);
 
 constexpr std::uint64_t kReportRowsMax = 10'000;
 constexpr std::uint64_t kWithinDaysMax = 36'500;
@@ -101,8 +100,18 @@ Result<journal::Tables> make_tables(Report report, const reports::Source& whole,
     return report(source, options);
 }
 
-Result<Answer> show_report(const RouteContext& context, const Call& call, const Viewer& viewer,
-                           Report report) {
+Result<Answer> show_report(const RouteContext& context, const Call& call, const Viewer& viewer, Report report) {
+    double work = 0;
+    SANQUAN_TRY_ASSIGN(const Sheet sheet, load_report(context, call, viewer, report, work));
+    Answer answer = table_answer(call, *context.ledger.state().view, sheet);
+    answer.work = work;
+    return answer;
+}
+
+}  // namespace
+
+Result<Sheet> load_report(const RouteContext& context, const Call& call, const Viewer& viewer,
+                           Report report, double& work) {
     const LedgerService& ledger = context.ledger;
     SANQUAN_TRY_ASSIGN(Period period, period_of(ledger, call));
     const bool has_end = call.parameter("at") || call.parameter("to") || call.parameter("day");
@@ -140,13 +149,9 @@ Result<Answer> show_report(const RouteContext& context, const Call& call, const 
                     "`sanquan mirror`");
     }
     SANQUAN_TRY_ASSIGN(auto made, std::move(tables));
-    Answer answer = table_answer(
-        call, *now.view, {call.path.substr(call.path.rfind('/') + 1), period, std::move(made)});
-    answer.work = rows.work();
-    return answer;
+    work += rows.work();
+    return Sheet{call.path.substr(call.path.rfind('/') + 1), period, std::move(made)};
 }
-
-}  // namespace
 
 void add_report_routes(Router& router, const RouteContextPtr& context) {
     const auto route = [&](const char* path, Report report, std::vector<std::string> parameters) {
@@ -165,12 +170,14 @@ void add_report_routes(Router& router, const RouteContextPtr& context) {
     route("/v1/reports/plan", reports::plan, {"sector", "top"});
     route("/v1/reports/requests", reports::requests, {"sector", "top"});
     route("/v1/reports/disclosure", reports::disclosure, {"top", "net"});
+    route("/v1/reports/complaints", reports::complaints_by_seller, {"sector"});
     route("/v1/reports/scorecard", reports::scorecard, {"obtainable"});
     route("/v1/reports/due", reports::due, {"party", "within", "top"});
     route("/v1/reports/descendants", reports::descendants, {"asset", "top", "net"});
     route("/v1/reports/money", reports::money, {});
     route("/v1/reports/custody", reports::custody, {"party", "currency", "top"});
     route("/v1/reports/reconciliation", reports::reconciliation, {"currency", "top"});
+    add_year_route(router, context);
     const auto show_waiting = [context](const Call& call, const Viewer& viewer) -> Result<Answer> {
         if (!asks_for_task_page(call)) {
             return show_report(*context, call, viewer, reports::waiting);

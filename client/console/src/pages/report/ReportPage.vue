@@ -1,13 +1,16 @@
 <!-- The monthly report: the choice of month, and the document that prints on A4. -->
 <script setup lang="ts">
+import type { api } from '@sanquan/client';
 import { computed } from 'vue';
-import { go, LoadState, me, monthName, route, SignInPrompt, t, useLoad } from '../../frame';
+import { download, get, go, LoadState, me, monthName, route, SignInPrompt, t, useLoad } from '../../frame';
 import { isSupervisor } from '../../frame/roles';
 import { loadCases } from '../../shared/alerts/cases';
 import CurrencyChoice from '../../shared/figures/CurrencyChoice.vue';
 import { loadFigures, loadTargets, type Turnover } from '../../shared/figures/figures';
 import MonthChoice from '../../shared/figures/MonthChoice.vue';
 import { monthIn, monthOf, periodQuery } from '../../shared/figures/period';
+import ActionButtons from '../../shared/forms/ActionButtons.vue';
+import { action } from '../../shared/forms/form';
 import { rowsOf } from '../../shared/records/tables';
 import { loadDays } from './days';
 import MonthlyReport from './MonthlyReport.vue';
@@ -31,6 +34,13 @@ const currencies = computed(() =>
   rowsOf<Turnover>(loaded.data?.figures.report, 'totals').map(({ currency, trades }) => ({ currency, count: trades })),
 );
 const print = () => window.print();
+const yearAction = computed(() => {
+  const year = month.value.slice(0, 4);
+  return action(t(`保存 ${year} 年度报告`, `Save the report for ${year}`), async () => {
+    const { page } = await get<api.YearPage>('/v1/reports/year', { year, lang: t('zh', 'en') });
+    download(`report-${year}.html`, page, 'text/html');
+  });
+});
 </script>
 
 <template>
@@ -38,6 +48,7 @@ const print = () => window.print();
     <h1>{{ t('月报', 'Monthly report') }}</h1>
     <div v-if="isSupervisor" class="row">
       <MonthChoice :month="month" @choose="go('report', '', { month: $event })" />
+      <ActionButtons :actions="[yearAction]" />
       <button class="button primary" :disabled="loaded.loading || !loaded.data" @click="print">
         {{ t('打印或存为文件', 'Print or save') }}
       </button>
