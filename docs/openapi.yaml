@@ -725,6 +725,7 @@ paths:
                   deals: {type: array, items: {$ref: "#/components/schemas/TracedDeal"}, description: "The newest 500 deals in the asset and its products"}
                   totals: {type: array, items: {$ref: "#/components/schemas/TracedIncome"}, description: "One for each currency, of all deals that the caller may see"}
                   deals_hidden: {type: boolean, description: "The caller may not see the deals of others, if there are any"}
+                  totals_hidden: {type: boolean, description: "`totals` lacks income that the caller may not see"}
                   deals_left_off: {type: boolean, description: "There are older deals, which `totals` includes"}
                   deals_unknown: {type: string, description: "The code that says why this node cannot list the deals; `deals` and `totals` are then empty"}
                   stamp: {$ref: "#/components/schemas/Stamp"}
@@ -1012,7 +1013,8 @@ paths:
         - {name: asset, in: query, description: "An asset's code", schema: {type: string}}
         - {name: products, in: query, description: "Adds the deals of all that was made from the asset", schema: {type: boolean}}
         - {name: sector, in: query, description: "A sector code", schema: {type: string}}
-        - {name: table, in: query, description: "`parts` has each payee's part of the deals. `steps` has the period's payments, also those of older deals", schema: {type: string, enum: [deals, parts, steps], default: deals}}
+        - {name: table, in: query, description: "`parts` has each payee's part of the deals. `steps` has the period's payments, also those of older deals. `sums` adds the deals up, in one answer", schema: {type: string, enum: [deals, parts, steps, sums], default: deals}}
+        - {name: rows, in: query, description: "Ids of the journal, with commas between them. Selects their deals, in one answer and without another filter", schema: {type: string}}
       responses:
         "200": {$ref: "#/components/responses/Tables"}
         "400": {$ref: "#/components/responses/Problem"}
@@ -1137,6 +1139,7 @@ paths:
         - {$ref: "#/components/parameters/Zone"}
         - {$ref: "#/components/parameters/Format"}
         - {$ref: "#/components/parameters/Lang"}
+        - {name: deals, in: query, description: "Adds the tables `deals` and `totals`, with all the money of the cited deals", schema: {type: boolean}}
       responses:
         "200": {$ref: "#/components/responses/Tables"}
         "400": {$ref: "#/components/responses/Problem"}
@@ -4636,6 +4639,7 @@ components:
         buyer: {type: string}
         price: {$ref: "#/components/schemas/Money"}
         income: {$ref: "#/components/schemas/TracedIncome"}
+        hidden: {type: array, items: {type: string}, description: "Which of `price` and `income` the caller may not see"}
     TracedIncome:
       type: object
       description: "The payees' part for the traced asset alone. `received` is what they have kept after refunds"

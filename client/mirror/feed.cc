@@ -61,6 +61,15 @@ Result<api::Tables> load_journal_page(const Feed& feed, const std::string& targe
     }
 }
 
+Result<std::string> deal_rows_in(const api::Tables& page, std::int64_t to,
+                                 const std::string& digest) {
+    if (page.header_digest() != digest || page.tables().empty()) {
+        return fail(Code::kBadAnswer, "the deals and the changes disagree on block " +
+                                          std::to_string(to) + "; run `sanquan doctor`");
+    }
+    return jsonb_text(page.tables().front().rows().json());
+}
+
 }  // namespace
 
 Result<std::int64_t> Feed::head() const {
@@ -121,15 +130,20 @@ Status Feed::read_steps(std::int64_t from, std::int64_t to, const std::string& d
                               (member.empty() ? "" : "&party=" + client::percent_encode(member));
     for (std::string target = query; !target.empty();) {
         SANQUAN_TRY_ASSIGN(const auto page, load_journal_page(*this, target));
-        if (page.header_digest() != digest || page.tables().empty()) {
-            return fail(Code::kBadAnswer, "the deals and the changes disagree on block " +
-                                              std::to_string(to) + "; run `sanquan doctor`");
-        }
-        SANQUAN_TRY(take(jsonb_text(page.tables().front().rows().json())));
+        SANQUAN_TRY_ASSIGN(const auto rows, deal_rows_in(page, to, digest));
+        SANQUAN_TRY(take(rows));
         const std::string cursor = page.next_cursor();
         target = cursor.empty() ? "" : query + "&cursor=" + client::percent_encode(cursor);
     }
     return {};
+}
+
+Result<std::string> Feed::read_deals(const std::string& steps, std::int64_t to,
+                                     const std::string& digest) const {
+    SANQUAN_TRY_ASSIGN(const auto page,
+                       api::Tables::read(get("/v1/deals?to=" + std::to_string(to) +
+                                             "&rows=" + client::percent_encode(steps))));
+    return deal_rows_in(page, to, digest);
 }
 
 }  // namespace sanquan::mirror

@@ -27,6 +27,9 @@ struct Feed {
     // Hands the steps of deals in these blocks to `take`, as a JSON array for each page. `digest` is that of block `to`.
     [[nodiscard]] Status read_steps(std::int64_t from, std::int64_t to, const std::string& digest,
                                     const std::function<Status(const std::string&)>& take) const;
+    // The deals of these steps at block `to`, as a JSON array. `steps` are ids with commas between them.
+    [[nodiscard]] Result<std::string> read_deals(const std::string& steps, std::int64_t to,
+                                                 const std::string& digest) const;
 };
 
 }  // namespace sanquan::mirror

@@ -155,12 +155,13 @@ class Follower {
         return {};
     }
 
-    // A node of an earlier release has no deals, and a pruned one lacks the old ones. The other views go on without them.
+    // A node of an earlier release cannot answer for these deals, and a pruned one lacks the old ones. The other views go on without them.
     Status refresh_deals(const Feed& feed, Store& store) {
         constexpr std::chrono::minutes kRetryAfter{10};
         Status added = Clock::now() < deals_due_ ? Status() : store.add_steps(feed);
         if (added ||
-            (added.error().code != Code::kNotFound && !client::is_history_missing(added.error()))) {
+            (added.error().code != Code::kNotFound && added.error().code != Code::kBadRequest &&
+             !client::is_history_missing(added.error()))) {
             return added;
         }
         deals_due_ = Clock::now() + kRetryAfter;

@@ -62,6 +62,25 @@ std::string options_json(const Postgres& server) {
     return boost::json::serialize(options);
 }
 
+Status fetch_due_deals(Postgres& main, const Feed& feed) {
+    // BOUND: so many ids fit into a request's target.
+    constexpr const char* kDueDeals = R"(
+        SELECT string_agg(step, ','), height, header_digest
+        FROM mirror JOIN sanquan_store.blocks USING (height),
+             LATERAL (SELECT step FROM deal_fetches WHERE due <= mirror.time ORDER BY due LIMIT 150) wanted
+        GROUP BY height, header_digest)";
+    while (true) {
+        SANQUAN_TRY_ASSIGN(const auto due, main.run(kDueDeals));
+        if (due.empty()) {
+            return {};
+        }
+        const std::string& steps = due.at(0).at(0);
+        SANQUAN_TRY_ASSIGN(const auto height, parse_number(due.at(0).at(1)));
+        SANQUAN_TRY_ASSIGN(const auto page, feed.read_deals(steps, height, due.at(0).at(2)));
+        SANQUAN_TRY(main.run("CALL put_deals($1, $2)", {steps, page}));
+    }
+}
+
 }  // namespace
 
 Result<Store> Store::open(const Session& session, const StoreOptions& options) {
@@ -199,6 +218,7 @@ Status Store::add_steps(const Feed& feed) {
         SANQUAN_TRY_ASSIGN(const auto from, parse_number(next.at(0).at(0)));
         SANQUAN_TRY_ASSIGN(const auto to, parse_number(next.at(0).at(1)));
         SANQUAN_TRY(feed.read_steps(from, to, next.at(0).at(2), take));
+        SANQUAN_TRY(fetch_due_deals(main, feed));
         SANQUAN_TRY(main.run("UPDATE mirror SET deals_height = $1", {std::to_string(to)}));
     }
 }

@@ -43,7 +43,7 @@ class Store {
     Status mark_lost_from(std::optional<std::int64_t> height);
     // Writes block next() wherever it is missing, and returns the number of journal rows that it wrote.
     Result<std::uint64_t> write(const BlockCopy& block);
-    // Brings the steps of deals up to the cursor; the errors of the feed.
+    // Brings the deals and their steps up to the cursor; the errors of the feed.
     Status add_steps(const Feed& feed);
     // Replaces the stored answer of /v1/reports/NAME.
     Status keep_report(const std::string& name, const boost::json::value& answer);

@@ -6,6 +6,7 @@
 
 #include "contracts/core/checks.h"
 #include "contracts/money/deposit_records.h"
+#include "node/reports/deals/advances.h"
 
 namespace sanquan::reports {
 
@@ -20,7 +21,7 @@ deals::Sum price_of_step(const Source& source, const Options& options, const dea
             return accounting::sum_of(contracts::amount_of(deposit->price()));
         }
     }
-    return step.sums.gross;
+    return deals::in_cash(step).gross;
 }
 
 void GrossAndNet::add(const deals::Sums& step) {

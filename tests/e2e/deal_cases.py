@@ -25,7 +25,7 @@ def agrees_with_statements(network):
     parts = rows_of(network, "/v1/deals?table=parts")
     income, cost = collections.Counter(), collections.Counter()
     for part in parts:
-        income[part["payee"]] += int(part["received"])
+        income[part["payee"]] += int(part["received"]) - int(part.get("advanced", 0))
     for deal in found:
         cost[deal["buyer"]] += int(deal["paid"]) - int(deal["returned"])
         held = sum(int(part["held"]) for part in parts if part["deal"] == deal["id"])
@@ -36,9 +36,10 @@ def agrees_with_statements(network):
         net, credit, debit = (sum(int(line.get(name, 0)) for line in lines) for name in ("net", "credit", "debit"))
         booked = [net, net - credit + debit]
         expect(f"{party} has booked {booked}, and its deals give {income[party]}, {cost[party]}", booked == [income[party], cost[party]])
-    for report, name, column in (("money?", "escrow", "held"), ("market-day?net=true", "net", "net")):
+    advanced = sum(int(part.get("advanced", 0)) for part in parts)
+    for report, name, column, more in (("money?", "escrow", "held", advanced), ("market-day?net=true", "net", "net", 0)):
         [total] = [row for row in rows_of(network, f"/v1/reports/{report}") if row.get("currency") == "CNY"]
-        expect(f"the deals add up to {total}", int(total[name]) == sum(int(deal[column]) for deal in found))
+        expect(f"the deals add up to {total}", int(total[name]) == more + sum(int(deal[column]) for deal in found))
     return found
 
 
@@ -80,8 +81,11 @@ def deals(bin_dir):
         shows([one for one in parts if one.get("source") == rain], "promised received held", ["3000 3000 0", "3000 0 3000", "3000 0 0"])
         shows([one for one in parts if one.get("payee") != owner], "payee received", 3 * ["hidden hidden"])
         shows(rows_of(network, "/v1/deals?limit=1", friend), "id", [gift])
+        steps = ",".join(step["id"] for step in rows_of(network, "/v1/deals?table=steps"))
+        shows(rows_of(network, f"/v1/deals?rows={steps}", friend), "id", [gift])
+        shows(rows_of(network, family + "&table=sums", owner), "deals paid received expected", ["3 hidden 3000 3000"])
         expect("a filter confirms nothing hidden", not rows_of(network, f"/v1/deals?party={owner}&asset={product}", buyer))
-        for query in ("table=other", "asset=rain", "cursor=1", "products=perhaps"):
+        for query in ("table=other", "asset=rain", "cursor=1", "products=perhaps", "rows=1", "rows=1.0.0.0&table=steps"):
             done = play.cli("get", f"/v1/deals?{query}", "--as", owner, check=False)
             expect(f"{query} is refused: {done.stderr}", done.stderr.startswith("BAD_"))
 

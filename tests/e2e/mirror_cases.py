@@ -141,7 +141,7 @@ def same_reports(play, main, source, **login):
 
 def same_deals(play, main, **login):
     [table] = play.get("/v1/deals?limit=5000")["tables"]
-    table["columns"] = [one for one in table["columns"] if one["name"] not in ("standing", "grant", "from", "until", "revoked", "editions")]
+    table["columns"] = [one for one in table["columns"] if one["name"] not in ("grant", "from", "until", "revoked", "editions")]
     same_table("deals", table, main.rows("TABLE sanquan.deals", **login))
     parts = {"columns": [{"name": name, "type": "text"} for name in ("deal", "payee", "source", "received")],
              "rows": [part for part in rows_of(play.network, "/v1/deals?table=parts") if part["received"] != "0"]}
@@ -153,12 +153,12 @@ def same_deals(play, main, **login):
 
 
 def migrates(play, main):
-    """A database with the schema of release 83ee3b56 has copied every block, and still gets the deals of those blocks."""
+    """A database with the schema of release a6ea7f9c has copied every block, and fetches the deals of those blocks again."""
     main.run("CREATE DATABASE earlier")
-    files = sorted((pathlib.Path(__file__).parents[2] / "client/mirror/sql").glob("00[1-5]_*.sql"))
+    files = sorted((pathlib.Path(__file__).parents[2] / "client/mirror/sql").glob("00[1-6]_*.sql"))
     tables = {name: main.run(f"SELECT json_agg(one) FROM sanquan_store.{name} one", database="plain") for name in ("mirror", "blocks")}
     days = main.run("SELECT DISTINCT day FROM sanquan.blocks", database="plain").split()
-    for sql in ("CREATE SCHEMA sanquan_store; CREATE TABLE sanquan_store.migrations AS SELECT generate_series(1, 5) AS version",
+    for sql in ("CREATE SCHEMA sanquan_store; CREATE TABLE sanquan_store.migrations AS SELECT generate_series(1, 6) AS version",
                 *(file.read_text() for file in files), *(f"CALL add_month('{day}')" for day in days),
                 *(f"INSERT INTO sanquan_store.{name} SELECT * FROM json_populate_recordset(NULL::sanquan_store.{name}, '{rows}')"
                   for name, rows in tables.items())):

@@ -232,8 +232,12 @@ class CaseDesk {
 
     Result<api::Tables> load_case(const std::string& id) {
         // With lang=zh, the answer has both languages.
-        SANQUAN_TRY_ASSIGN(auto answer,
-                           load("/v1/alert-cases/" + client::percent_encode(id) + "?lang=zh"));
+        const std::string target = "/v1/alert-cases/" + client::percent_encode(id) + "?lang=zh";
+        auto loaded = load(target + "&deals=true");
+        if (!loaded && loaded.error().code == Code::kBadRequest) {  // earlier nodes lack `deals`
+            loaded = load(target);
+        }
+        SANQUAN_TRY_ASSIGN(auto answer, std::move(loaded));
         if (case_rows(answer, "cases").empty() || case_rows(answer, "powers").empty()) {
             return fail(Code::kBadAnswer, "the answer holds no case");
         }

@@ -152,15 +152,41 @@ CaseLines cited_lines(const Context& context, const std::vector<books::ReportShe
     return lines;
 }
 
+CaseLines case_sheet_lines(const Context& context, const api::Tables& answer,
+                           const std::string& name, const std::vector<std::string>& columns) {
+    const auto sheets = books::make_sheets(answer, context, context.zone);
+    const auto sheet = std::ranges::find(sheets, name, &books::ReportSheet::name);
+    return sheet == sheets.end() || sheet->rows.empty() ? CaseLines() : case_lines(*sheet, columns);
+}
+
+void add_case_totals(const Context& context, const api::Tables& answer,
+                     std::vector<std::string>& account) {
+    if (!case_rows(answer, "journal").empty() &&
+        std::ranges::none_of(answer.tables(),
+                             [](const auto& one) { return one.name() == "totals"; })) {
+        account.emplace_back(context.say("Refunds of these trades are not included.",
+                                         "以下内容未计入这些交易的退款。"));
+    }
+    const std::vector<std::string> columns{"currency", "paid", "returned", "held", "net"};
+    const CaseLines lines = case_sheet_lines(context, answer, "totals", columns);
+    for (std::size_t i = 1; i < lines.size() && lines[i].size() == columns.size(); ++i) {
+        const auto& sums = lines[i];
+        account.push_back(context.say(
+            "In these deals, buyers paid {0} {1} and got {0} {2} back. Escrow holds {0} {3}, and "
+            "the payees keep {0} {4}.",
+            "涉案交易中，买方共支付 {0} {1}，已退回 {0} {2}，托管中 {0} {3}，收款方净得 {0} {4}。",
+            sums[0], sums[1], sums[2], sums[3], sums[4]));
+    }
+}
+
 const char* case_limits(const Context& context) {
     return context.say(
         "A receipt proves a row's transaction and time, and that an accepted operation was "
         "accepted. A trade's voucher also proves "
-        "its asset, the ids of seller and buyer, and its price, but not that the price was never "
-        "refunded. "
-        "All else, and the choice of rows, is the signer's word.",
+        "its asset, the ids of seller and buyer, and its price. "
+        "All else is the signer's word, including the refunds, the totals and the choice of rows.",
         "回执证明流水所属的提交、时间，以及标为成功的操作确已成功。交易凭证另证明资产、买卖双方编号"
-        "和价格，但不证明此后未退款。其余内容及流水的取舍，均为签署方的陈述。");
+        "和价格。退款、合计等其余内容及流水的取舍，均为签署方的陈述。");
 }
 
 }  // namespace
@@ -186,6 +212,7 @@ std::vector<std::string> case_account(const Context& context, const api::Tables&
         };
         lines.push_back(context.say("Case {0} ({1}): {2}", "案件 {0}（{1}）：{2}", words("id"),
                                     words("status"), words("sentence")));
+        add_case_totals(context, answer, lines);
         const auto cited = member_list(found, "rows").size();
         const auto shown =
             std::max(case_rows(answer, "journal").size(), case_rows(answer, "trades").size());
@@ -331,6 +358,10 @@ Result<VerifiedCase> verify_case_file(const Context& context, ByteView file,
     for (const std::string& line : case_account(context, content.answer)) {
         text.append(line) += '\n';
     }
+    const CaseLines deals = case_sheet_lines(
+        context, content.answer, "deals",
+        {"time", "title", "seller", "buyer", "currency", "paid", "returned", "held", "net"});
+    text += deals.empty() ? "" : table(context, deals) + '\n';
     text += table(context,
                   cited_lines(context, books::make_sheets(content.answer, context, context.zone),
                               is_trade)) +

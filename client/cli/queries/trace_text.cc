@@ -1,5 +1,6 @@
 #include "client/cli/queries/trace_text.h"
 
+#include <algorithm>
 #include <cstdint>
 #include <utility>
 #include <vector>
@@ -199,7 +200,9 @@ struct TraceScreen {
             // A reader who sees all deals finds no income only where there was none.
             const bool is_unpaid =
                 !trace.deals_hidden() || deal.kind() == "free" || deal.kind() == "exchange";
-            const std::string absent = is_unpaid ? "" : context.say("(hidden)", "（不可见）");
+            const std::string absent = is_unpaid && std::ranges::count(deal.hidden(), "income") == 0
+                                           ? ""
+                                           : context.say("(hidden)", "（不可见）");
             for (const auto& sum :
                  {income.promised(), income.received(), income.held(), income.returned()}) {
                 rows.back().push_back(deal.has_income() ? money(sum) : absent);
@@ -216,6 +219,10 @@ struct TraceScreen {
                 "{0} 合计：\n  约定应得 {1}，实得 {2}，托管中 {3}，已退回 {4}\n", payees,
                 money(sum.promised()), money(sum.received()), money(sum.held()),
                 money(sum.returned()));
+        }
+        if (trace.totals_hidden()) {
+            text += context.say("No total includes the income that is hidden from you.\n",
+                                "合计不含对贵方不可见的收入。\n");
         }
         if (trace.deals_left_off()) {
             text += context.say("The totals include older deals that are not listed.\n",

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "node/gateway/views/alert_access.h"
+#include "node/gateway/views/journal_page.h"
 #include "node/gateway/views/listing.h"
 #include "node/gateway/views/table_answer.h"
 #include "node/reports/alerts/cases.h"
@@ -280,6 +281,7 @@ Result<Answer> show_alert_case(const RouteContext& context, const Call& call,
                                const Viewer& viewer) {
     SANQUAN_TRY(require_case_reader(context.ledger, viewer));
     SANQUAN_TRY_ASSIGN(const Period period, period_of(context.ledger, call));
+    SANQUAN_TRY_ASSIGN(const bool with_deals, read_switch(call, "deals"));
     const auto unknown = [] {
         return fail(Code::kNotFound, "no alert that you may see has this id");
     };
@@ -316,6 +318,12 @@ Result<Answer> show_alert_case(const RouteContext& context, const Call& call,
         SANQUAN_TRY_ASSIGN(const auto cited,
                            alerts::cited_tables(*alert, context.indexes->history(), is_whole));
         tables.insert(tables.end(), cited.begin(), cited.end());
+        if (with_deals) {
+            SANQUAN_TRY_ASSIGN(
+                const auto sums,
+                load_cited_deals(context.ledger, context.indexes->history(), now, cited.front()));
+            tables.insert(tables.end(), sums.begin(), sums.end());
+        }
         tables.push_back(book.file_table(*alert));
         // A column of parties brings their names, which a case file cannot look up later.
         journal::Table& receivers = tables.emplace_back(
@@ -345,8 +353,10 @@ void add_alert_case_routes(Router& router, const RouteContextPtr& context) {
                 {"day", "from", "to", "at", "zone", "format", "lang", "rule", "status", "currency",
                  "sector", "party", "asset", "handed", "limit", "cursor", "deals"},
                 handler(list_alert_cases)});
-    router.add(
-        {"GET", "/v1/alert-cases/{id}", {"zone", "format", "lang"}, handler(show_alert_case)});
+    router.add({"GET",
+                "/v1/alert-cases/{id}",
+                {"zone", "format", "lang", "deals"},
+                handler(show_alert_case)});
 }
 
 }  // namespace sanquan::node

@@ -106,7 +106,7 @@ void add_journal_routes(Router& router, const RouteContextPtr& context) {
     router.add({"GET",
                 "/v1/deals",
                 {"from", "to", "day", "at", "zone", "format", "lang", "party", "asset", "products",
-                 "sector", "table", "limit", "cursor"},
+                 "sector", "table", "rows", "limit", "cursor"},
                 member_list(
                     router, context,
                     [context](const Call& call, const Viewer& viewer) {

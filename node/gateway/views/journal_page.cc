@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <ranges>
+#include <set>
 
 #include "contracts/core/records.h"
 #include "contracts/money/balances.h"
@@ -17,6 +18,7 @@
 #include "node/gateway/views/split_at.h"
 #include "node/index/subjects.h"
 #include "node/reports/deals/deal_tables.h"
+#include "node/reports/deals/sum_tables.h"
 #include "node/reports/journal/row_table.h"
 
 namespace sanquan::node {
@@ -235,21 +237,60 @@ Result<std::optional<journal::Place>> narrow_to_deals(const HistoryIndex& index,
     return narrow_to_page(index, filter);
 }
 
-Result<journal::Table> load_deal_table(const reports::Source& source, const deals::Query& query,
-                                       const std::string& name, deals::Page& page) {
+journal::SelectiveWalk selective_walk(const HistoryIndex& index) {
+    return [&index](const journal::Selection& selection, const journal::Filter& range,
+                    const journal::Visitor& visit) {
+        return index.walk_selected(&selection, range, visit);
+    };
+}
+
+// BOUND: by the length of a request's target.
+Result<std::set<journal::Place>> read_deal_rows(const Call& call, const std::string& table) {
+    std::set<journal::Place> places;
+    const auto ids = call.parameter("rows");
+    if (!ids) {
+        return places;
+    }
+    bool is_valid = table != "steps";
+    for (const char* other : {"party", "asset", "sector", "from", "day", "cursor"}) {
+        is_valid = is_valid && !call.parameter(other);
+    }
+    for (const std::string& id : split_at(*ids, ',')) {
+        const auto place = journal::parse_place(id);
+        is_valid = is_valid && place.has_value();
+        places.insert(place.value_or(journal::Place()));
+    }
+    if (!is_valid || places.empty()) {
+        return fail(Code::kBadRequest,
+                    "rows must be ids of the journal, without another filter or table=steps");
+    }
+    return places;
+}
+
+Result<journal::Tables> load_deal_tables(const reports::Source& source, const deals::Query& query,
+                                         const Call& call, deals::Page& page) {
+    const std::string name = call.parameter("table").value_or("deals");
+    SANQUAN_TRY_ASSIGN(const auto places, read_deal_rows(call, name));
     if (name == "steps") {
         journal::Table table = deals::steps_table();
         SANQUAN_TRY(deals::page_of_steps(source, query, page,
                                          [&](const deals::Deal& deal, const deals::Step& step) {
                                              table.rows.push_back(deals::step_cells(deal, step));
                                          }));
-        return table;
+        return journal::Tables{std::move(table)};
     }
-    if (name != "deals" && name != "parts") {
-        return fail(Code::kBadRequest, "table must be deals, parts or steps");
+    if (name != "deals" && name != "parts" && name != "sums") {
+        return fail(Code::kBadRequest, "table must be deals, parts, steps or sums");
     }
-    SANQUAN_TRY_ASSIGN(const auto found, deals::page_of_deals(source, query, page));
-    return name == "deals" ? deals::deals_table(source, found) : deals::parts_table(found);
+    SANQUAN_TRY_ASSIGN(const auto found, places.empty()
+                                             ? deals::page_of_deals(source, query, page)
+                                             : deals::deals_at(source, places, page.walk));
+    if (name == "sums") {
+        SANQUAN_TRY_ASSIGN(const std::int32_t zone, zone_of(call));
+        return deals::sum_tables(source, query, found, zone);
+    }
+    return journal::Tables{name == "deals" ? deals::deals_table(source, found)
+                                           : deals::parts_table(found)};
 }
 
 }  // namespace
@@ -271,7 +312,12 @@ Result<Sheet> load_deals_page(const LedgerService& ledger, const HistoryIndex& i
     const bool follows_party = viewer.sees_everything && is_subject(filter.party) && !is_past;
     const Viewer followed = follows_party ? Viewer{filter.party, false} : viewer;
     const ReaderRows rows(ledger, index, now, followed);
-    SANQUAN_TRY_ASSIGN(const auto end, narrow_to_deals(index, rows, filter));
+    deals::Page page{.last = filter.to, .walk = selective_walk(index)};
+    std::optional<journal::Place> end;
+    if (name != "sums" && !call.parameter("rows")) {
+        SANQUAN_TRY_ASSIGN(end, narrow_to_deals(index, rows, filter));
+        page = {request.after, filter.to, request.limit, page.walk};
+    }
     if (is_past) {
         SANQUAN_TRY_ASSIGN(past, ledger.state_at(request.period.to.height));
     }
@@ -281,20 +327,35 @@ Result<Sheet> load_deals_page(const LedgerService& ledger, const HistoryIndex& i
     const auto scan = [&](ByteView prefix, const reports::RecordVisitor& visit) {
         return scan_records(ledger, index, past, prefix, visit);
     };
-    deals::Page page{request.after, filter.to, request.limit};
-    page.walk = [&](const journal::Selection& selection, const journal::Filter& range,
-                    const journal::Visitor& visit) {
-        return index.walk_selected(&selection, range, visit);
-    };
-    auto table =
-        load_deal_table({state, scan, contracts::question_context(block), rows, filter.from,
-                         make_reader(now, viewer)},
-                        {filter.asset, with_products, filter.sector, filter.party}, name, page);
+    auto tables =
+        load_deal_tables({state, scan, contracts::question_context(block), rows, filter.from,
+                          make_reader(now, viewer)},
+                         {filter.asset, with_products, filter.sector, filter.party}, call, page);
     SANQUAN_TRY(past.complete());
-    SANQUAN_TRY(table);
+    SANQUAN_TRY(tables);
     const auto last = page.full_at ? page.full_at : end;
-    return Sheet{
-        "deals", request.period, {*std::move(table)}, last ? request.cursor_after(*last) : ""};
+    return Sheet{"deals", request.period, *std::move(tables),
+                 last ? request.cursor_after(*last) : ""};
+}
+
+Result<journal::Tables> load_cited_deals(const LedgerService& ledger, const HistoryIndex& index,
+                                         const StateSnapshot& now, const journal::Table& cited) {
+    std::set<journal::Place> places;
+    for (const auto& cells : cited.rows) {
+        places.insert(journal::parse_place(cells.front().text).value_or(journal::Place()));
+    }
+    const ReadCache state(*now.view);
+    const auto block = contracts::block_on(state, ledger.chain(), now.height, now.time);
+    reports::Reader supervisor;
+    supervisor.sees_everything = true;
+    const auto found = deals::deals_at(
+        {state, {}, contracts::question_context(block), index, Height{1}, supervisor}, places,
+        selective_walk(index));
+    if (!found && deals::lacks_history(found.error())) {
+        return journal::Tables();
+    }
+    SANQUAN_TRY(found);
+    return deals::case_deal_tables(state, *found);
 }
 
 Result<Sheet> load_journal_page(const LedgerService& ledger, const HistoryIndex& index,

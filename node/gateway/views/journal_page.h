@@ -28,4 +28,9 @@ Result<Sheet> load_statement_page(const LedgerService& ledger, const HistoryInde
 Result<Sheet> load_deals_page(const LedgerService& ledger, const HistoryIndex& index,
                               const Call& call, const Viewer& viewer);
 
+// The deals of a case's table of rows, with their totals and without their splits. A pruned node may return no table.
+// SECURITY: it hides nothing, so the caller checks that its reader may see those rows with their prices.
+Result<journal::Tables> load_cited_deals(const LedgerService& ledger, const HistoryIndex& index,
+                                         const StateSnapshot& now, const journal::Table& cited);
+
 }  // namespace sanquan::node

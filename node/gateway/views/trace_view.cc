@@ -69,7 +69,8 @@ struct TracedSums {
         for (const deals::Step& step : deal.steps) {
             for (const deals::Part& part : step.parts) {
                 if (stake.counts(deal, part)) {
-                    returned -= part.promised + std::min<deals::Sum>(part.received, 0);
+                    returned -= part.promised - part.held +
+                                std::min<deals::Sum>(part.received + part.held, 0);
                 }
             }
         }
@@ -94,6 +95,19 @@ TracedStake traced_stake(const StateSnapshot& state, const std::string& code,
         stake.payees.insert(viewer->organisation);
     }
     return stake;
+}
+
+void mark_hidden_figures(json::object& deal, bool hides_price, bool hides_income) {
+    json::array hidden;
+    if (hides_price) {
+        hidden.emplace_back("price");
+    }
+    if (hides_income) {
+        hidden.emplace_back("income");
+    }
+    if (!hidden.empty()) {
+        deal["hidden"] = std::move(hidden);
+    }
 }
 
 std::string traced_kind(const ReadView& state, const deals::Deal& deal) {
@@ -122,6 +136,12 @@ void add_traced_deals(const reports::Source& source, const TracedStake& stake, j
     for (const deals::Deal& deal : std::views::reverse(*found)) {
         const bool earns = std::ranges::any_of(
             deal.parts, [&](const deals::Part& part) { return stake.counts(deal, part); });
+        // Every reader sees its own parts, but an office may not see those of the owners.
+        const bool hides_income =
+            !earns && deal.hides_parts && !stake.payees.contains(source.reader.organisation);
+        if (hides_income) {
+            body["totals_hidden"] = true;
+        }
         TracedSums own;
         if (earns && !deal.currency.empty()) {
             own.add(stake, deal);
@@ -141,6 +161,7 @@ void add_traced_deals(const reports::Source& source, const TracedStake& stake, j
         if (earns && !deal.currency.empty()) {
             shown["income"] = own.shown(deal.currency);
         }
+        mark_hidden_figures(shown, deal.hides_price, hides_income);
         listed.emplace_back(std::move(shown));
     }
     body["deals"] = std::move(listed);

@@ -10,6 +10,7 @@
 #include "contracts/policy/statements.h"
 #include "ledger/model/state_keys.h"
 #include "node/reports/journal/row_table.h"
+#include "node/reports/journal/rows_at.h"
 
 namespace sanquan::alerts {
 namespace {
@@ -48,18 +49,7 @@ Result<std::vector<journal::Row>> load_cited(std::string_view list, std::size_t 
         }
         list = list.substr(0, is_first ? 0 : space);
     }
-    std::vector<journal::Row> found;
-    for (auto next = places.begin(); next != places.end();
-         next = places.lower_bound({next->height.next()})) {
-        SANQUAN_TRY(
-            rows.walk({.from = next->height, .to = next->height}, [&](const journal::Row& row) {
-                if (places.contains(row.place)) {
-                    found.push_back(row);
-                }
-                return true;
-            }));
-    }
-    return found;
+    return journal::rows_at(rows, places);
 }
 
 bool is_opening_row(const journal::Row& row) {

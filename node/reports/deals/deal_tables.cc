@@ -8,6 +8,7 @@
 #include "contracts/rights/editions.h"
 #include "ledger/model/state_keys.h"
 #include "node/reports/books/source.h"
+#include "node/reports/deals/advances.h"
 #include "node/reports/deals/licence_bar.h"
 
 namespace sanquan::deals {
@@ -19,10 +20,6 @@ using journal::Cell;
 using journal::Column;
 using enum journal::Type;
 using Words = std::pair<const char*, const char*>;
-
-std::vector<Cell> unless_hidden(bool is_hidden, std::vector<Cell> cells) {
-    return is_hidden ? std::vector(cells.size(), Cell::hidden()) : std::move(cells);
-}
 
 void add_item(Cell& list, const std::string& item) {
     list.text.append(list.text.empty() ? "" : " ").append(item);
@@ -38,13 +35,8 @@ std::vector<Column> with_figures(std::vector<Column> columns) {
                      {"buyer", "买方", kParty},
                      {"currency", "币种"},
                      {"listed", "挂牌价", kMoney},
-                     {"agreed", "成交价", kMoney},
-                     {"paid", "买方已付", kMoney},
-                     {"held", "托管中", kMoney},
-                     {"gross", "结算总额", kMoney},
-                     {"refunded", "结算后退款", kMoney},
-                     {"net", "净额", kMoney},
-                     {"returned", "退回买方", kMoney}});
+                     {"agreed", "成交价", kMoney}});
+    append(columns, sums_columns());
     return columns;
 }
 
@@ -60,13 +52,26 @@ std::vector<Cell> figure_cells(const Deal& deal, const std::string& currency, co
     append(cells, unless_hidden(deal.hides_price,
                                 {sum_cell(deal.listed.value_or(0), is_priced && deal.listed),
                                  sum_cell(is_priced ? deal.agreed : 0)}));
-    append(cells, unless_hidden(deal.hides_sums, {sum_cell(sums.paid), sum_cell(sums.held),
-                                                  sum_cell(sums.gross), sum_cell(sums.refunded),
-                                                  sum_cell(sums.net()), sum_cell(sums.returned)}));
+    append(cells, unless_hidden(deal.hides_sums, sums_cells(sums)));
     return cells;
 }
 
 }  // namespace
+
+std::vector<Cell> unless_hidden(bool is_hidden, std::vector<Cell> cells) {
+    return is_hidden ? std::vector(cells.size(), Cell::hidden()) : std::move(cells);
+}
+
+std::vector<Column> sums_columns() {
+    return {{"paid", "买方已付", kMoney},  {"held", "托管中", kMoney},
+            {"gross", "结算总额", kMoney}, {"refunded", "结算后退款", kMoney},
+            {"net", "净额", kMoney},       {"returned", "退回买方", kMoney}};
+}
+
+std::vector<Cell> sums_cells(const Sums& sums) {
+    return {sum_cell(sums.paid),     sum_cell(sums.held),  sum_cell(sums.gross),
+            sum_cell(sums.refunded), sum_cell(sums.net()), sum_cell(sums.returned)};
+}
 
 Cell way_cell(Way way) {
     static constexpr auto kWords = std::to_array<Words>({{"licence", "购买许可"},
@@ -169,17 +174,21 @@ journal::Table parts_table(const std::vector<Deal>& deals) {
                           {"basis_points", "约定比例（万分之）", kNumber},
                           {"promised", "约定金额", kMoney},
                           {"received", "实收", kMoney},
-                          {"held", "托管中", kMoney}}};
+                          {"held", "托管中", kMoney},
+                          {"advanced", "垫付退款", kMoney, /*is_field_only=*/true}}};
     for (const Deal& deal : deals) {
         for (const Part& part : deal.parts) {
+            const Sum advanced = advanced_by(deal, part);
             table.rows.push_back(
                 {deal.id, deal.currency, part.payee, accounting::entry_cell(part.role), part.source,
                  sum_cell(part.promised_points, part.promised_points != 0), sum_cell(part.promised),
-                 sum_cell(part.received), sum_cell(part.held)});
+                 sum_cell(part.received), sum_cell(part.held), sum_cell(advanced, advanced != 0)});
         }
         if (deal.hides_parts) {
             std::vector<Cell> others{deal.id, deal.currency};
-            others.resize(table.columns.size(), Cell::hidden());
+            // The released list of hidden columns stays as it is.
+            others.resize(table.columns.size() - 1, Cell::hidden());
+            others.emplace_back();
             table.rows.push_back(std::move(others));
         }
     }
@@ -199,8 +208,8 @@ std::vector<Cell> step_cells(const Deal& deal, const Step& step) {
     std::vector<Cell> cells{
         id_of(step.place), step.time,
         Cell(std::string(word_of(step.kind)), std::string(chinese_of(step.kind))), deal.id};
-    const bool moves_money = step.hides_sums || step.sums != Sums();
-    append(cells, figure_cells(deal, moves_money ? step.currency : deal.currency, step.sums));
+    const bool has_currency = step.hides_sums || moves_money(step);
+    append(cells, figure_cells(deal, has_currency ? step.currency : deal.currency, step.sums));
     Cell parts;
     for (const Part& part : step.parts) {
         add_item(parts, part.payee);

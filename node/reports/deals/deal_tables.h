@@ -8,6 +8,10 @@
 
 namespace sanquan::deals {
 
+std::vector<journal::Cell> unless_hidden(bool is_hidden, std::vector<journal::Cell> cells);
+std::vector<journal::Column> sums_columns();
+std::vector<journal::Cell> sums_cells(const Sums& sums);
+
 journal::Cell way_cell(Way way);
 journal::Cell standing_cell(Standing standing);
 

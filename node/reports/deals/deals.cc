@@ -6,8 +6,10 @@
 #include <utility>
 
 #include "ledger/codec/state_asset.pb.h"
+#include "node/reports/deals/advances.h"
 #include "node/reports/deals/parts.h"
 #include "node/reports/deals/sight.h"
+#include "node/reports/journal/rows_at.h"
 
 namespace sanquan::deals {
 namespace {
@@ -65,15 +67,29 @@ Status walk_rows(const reports::Source& source, const Query& query, const Page& 
     return {};
 }
 
-std::optional<Deal> admitted(const reports::Source& source, const Query& query, Sight& sight,
-                             const Row& row) {
-    auto deal = deal_of(source.state, source.context, row);
-    const bool is_wanted =
-        deal && (query.sector.empty() || query.sector == deal->sector) &&
-        (query.asset.empty() || query.asset == deal->asset ||
-         (query.with_products && std::ranges::binary_search(deal->sources, query.asset)));
-    return is_wanted && sight.admit(*deal) ? std::move(deal) : std::nullopt;
-}
+// Turns rows into the steps that one question asks for.
+struct Reading {
+    Reading(const reports::Source& from, const Query& asked)
+        : source(from), query(asked), sight(from), advances(from, all_rows(from)) {}
+
+    std::optional<Deal> admitted(const Row& row) {
+        auto deal = deal_of(source.state, source.context, row);
+        const bool is_wanted =
+            deal && (query.sector.empty() || query.sector == deal->sector) &&
+            (query.asset.empty() || query.asset == deal->asset ||
+             (query.with_products && std::ranges::binary_search(deal->sources, query.asset)));
+        if (!is_wanted) {
+            return std::nullopt;
+        }
+        advances.apply(*deal);
+        return sight.admit(*deal) ? std::move(deal) : std::nullopt;
+    }
+
+    const reports::Source& source;
+    const Query& query;
+    Sight sight;
+    Advances advances;
+};
 
 // An owner grants itself a right in order to list its data. That is a deal only once it pays somebody.
 bool is_listed(const Deal& deal, const std::vector<Part>& parts, const std::string& party) {
@@ -119,14 +135,14 @@ class Fold {
             rows.push_back(deal);
         }
         auto row = std::ranges::find_if(rows, [&](const Deal& one) {
-            return step.sums == Sums() || one.currency.empty() || one.currency == step.currency;
+            return !moves_money(step) || one.currency.empty() || one.currency == step.currency;
         });
         if (row == rows.end()) {
             deal.agreed = 0;
             deal.listed.reset();
             row = rows.insert(row, std::move(deal));
         }
-        if (step.sums != Sums()) {
+        if (moves_money(step)) {
             row->currency = step.currency;
         }
         row->sums.add(step.is_too_large ? Sums() : step.sums);
@@ -137,15 +153,31 @@ class Fold {
         row->steps.push_back(std::move(step));
     }
 
-    std::vector<Deal> finish(const reports::Source& source, const Query& query, Sight& sight) {
+    // Adds the steps in `range` of the deals that `open` names.
+    Status add_later(Reading& reading, const journal::SelectiveWalk& walk,
+                     const journal::Selection& open, const journal::Filter& range) {
+        const auto take = [&](const Row& row) {
+            if (open.deals.contains(continued_deal(reading.source.state, row))) {
+                if (auto deal = reading.admitted(row); deal && has(deal->id)) {
+                    add(*std::move(deal));
+                }
+            }
+            return true;
+        };
+        return open.deals.empty() ? Status() : walk(open, range, take);
+    }
+
+    Result<std::vector<Deal>> finish(Reading& reading) {
+        SANQUAN_TRY(reading.advances.status());
+        const reports::Source& source = reading.source;
         std::vector<Deal> shown;
         for (const std::string& id : order_) {
             for (Deal& deal : deals_.at(id)) {
                 for (const Part& part : parts_unpaid(source.state, source.context, deal)) {
                     merge_part(deal.parts, part);
                 }
-                sight.hide(deal);
-                if (is_listed(deal, deal.parts, query.party)) {
+                reading.sight.hide(deal);
+                if (is_listed(deal, deal.parts, reading.query.party)) {
                     shown.push_back(std::move(deal));
                 }
             }
@@ -158,7 +190,31 @@ class Fold {
     std::vector<std::string> order_;
 };
 
+// The order or grant with which the deal of `row` began.
+Result<Row> first_row_of(const reports::Source& source, const Deal& deal, const Row& row) {
+    if (deal.id == id_of(row.place) || row.kind == Kind::kOrder || row.kind == Kind::kGrant) {
+        return row;
+    }
+    Row first;
+    const journal::Filter earlier{.to = row.place.height,
+                                  .kinds = {Kind::kOrder, Kind::kGrant},
+                                  .party = deal.buyer,
+                                  .asset = deal.asset,
+                                  .descending = true};
+    SANQUAN_TRY(all_rows(source).walk(earlier, [&](const Row& one) {
+        if (one.subject == deal.id) {
+            first = one;
+        }
+        return one.subject != deal.id;
+    }));
+    return first;
+}
+
 }  // namespace
+
+bool lacks_history(const Error& error) {
+    return error.code == Code::kHistoryPruned || error.code == Code::kHistoryLost;
+}
 
 void Sums::add(const Sums& more) {
     paid += more.paid;
@@ -169,25 +225,25 @@ void Sums::add(const Sums& more) {
 }
 
 Result<std::vector<Deal>> find_deals(const reports::Source& source, const Query& query) {
-    Sight sight(source);
+    Reading reading(source, query);
     Fold fold;
     SANQUAN_TRY(walk_rows(source, query, {.last = source.context.height}, [&](const Row& row) {
-        if (auto deal = admitted(source, query, sight, row)) {
+        if (auto deal = reading.admitted(row)) {
             fold.add(*std::move(deal));
         }
         return true;
     }));
-    return fold.finish(source, query, sight);
+    return fold.finish(reading);
 }
 
 Result<std::vector<Deal>> page_of_deals(const reports::Source& source, const Query& query,
                                         Page& page) {
-    Sight sight(source);
+    Reading reading(source, query);
     Fold fold;
     journal::Selection open;
     const auto add = [&](const Row& row) {
         // A mere payee gets a step as a deal of its own, so even the step of an earlier deal may open one.
-        auto deal = admitted(source, query, sight, row);
+        auto deal = reading.admitted(row);
         const bool is_single = deal && deal->id == id_of(row.place);
         const bool opens = is_single || row.kind == Kind::kOrder || row.kind == Kind::kGrant;
         if (deal && (opens || open.deals.contains(deal->id))) {
@@ -201,33 +257,56 @@ Result<std::vector<Deal>> page_of_deals(const reports::Source& source, const Que
         }
         return !page.full_at;
     };
-    const auto add_later = [&](const Row& row) {
-        if (open.deals.contains(continued_deal(source.state, row))) {
-            if (auto deal = admitted(source, query, sight, row); deal && fold.has(deal->id)) {
-                fold.add(*std::move(deal));
-            }
-        }
-        return true;
-    };
     SANQUAN_TRY(walk_rows(source, query, page, add));
     const journal::Filter later{.from = page.full_at ? page.full_at->height : page.last.next(),
                                 .to = source.context.height,
                                 .kinds = step_kinds(),
                                 .after = page.full_at};
-    SANQUAN_TRY(open.deals.empty() ? Status() : page.walk(open, later, add_later));
-    return fold.finish(source, query, sight);
+    SANQUAN_TRY(fold.add_later(reading, page.walk, open, later));
+    return fold.finish(reading);
+}
+
+Result<std::vector<Deal>> deals_at(const reports::Source& source,
+                                   const std::set<journal::Place>& places,
+                                   const journal::SelectiveWalk& walk) {
+    const Query all;
+    Reading reading(source, all);
+    Fold fold;
+    journal::Selection open;
+    journal::Filter later{
+        .from = source.context.height, .to = source.context.height, .kinds = step_kinds()};
+    SANQUAN_TRY_ASSIGN(const auto rows, journal::rows_at(all_rows(source), places));
+    for (const Row& row : rows) {
+        auto cited = row.place.height <= later.to ? reading.admitted(row) : std::nullopt;
+        if (!cited || fold.has(cited->id)) {
+            continue;
+        }
+        // SECURITY: the answer would tell that a hidden row belongs to this deal.
+        reading.sight.hide(*cited);
+        if (cited->steps.empty()) {
+            continue;
+        }
+        SANQUAN_TRY_ASSIGN(const Row first, first_row_of(source, *cited, row));
+        if (auto deal = reading.admitted(first)) {
+            open.deals.insert(deal->id);
+            later.from = std::min(later.from, first.place.height);
+            fold.add(*std::move(deal));
+        }
+    }
+    SANQUAN_TRY(fold.add_later(reading, walk, open, later));
+    return fold.finish(reading);
 }
 
 Status page_of_steps(const reports::Source& source, const Query& query, Page& page,
                      const StepVisitor& visit) {
-    Sight sight(source);
+    Reading reading(source, query);
     std::size_t count = 0;
-    return walk_rows(source, query, page, [&](const Row& row) {
-        auto deal = admitted(source, query, sight, row);
+    SANQUAN_TRY(walk_rows(source, query, page, [&](const Row& row) {
+        auto deal = reading.admitted(row);
         if (!deal) {
             return true;
         }
-        sight.hide(*deal);
+        reading.sight.hide(*deal);
         for (const Step& step : std::exchange(deal->steps, {})) {
             if (is_listed(*deal, step.parts, query.party)) {
                 visit(*deal, step);
@@ -238,7 +317,8 @@ Status page_of_steps(const reports::Source& source, const Query& query, Page& pa
             page.full_at = row.place;
         }
         return !page.full_at;
-    });
+    }));
+    return reading.advances.status();
 }
 
 Status each_step(const reports::Source& source, const Query& query, const StepVisitor& visit) {
@@ -262,9 +342,7 @@ Result<std::vector<Descendant>> family_of(const reports::Source& source, const s
                 products[code].insert(row.asset);
                 return true;
             });
-        if (walked || !source.scan ||
-            (walked.error().code != Code::kHistoryPruned &&
-             walked.error().code != Code::kHistoryLost)) {
+        if (walked || !source.scan || !lacks_history(walked.error())) {
             return walked;
         }
         // A node without the first blocks still has every derivation's record.

@@ -3,6 +3,7 @@
 
 #include <functional>
 #include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -41,6 +42,13 @@ Result<std::vector<Deal>> page_of_deals(const reports::Source& source, const Que
                                         Page& page);
 Status page_of_steps(const reports::Source& source, const Query& query, Page& page,
                      const StepVisitor& visit);
+
+// The deals to which these rows belong, each once and with all its steps up to the source's height.
+Result<std::vector<Deal>> deals_at(const reports::Source& source,
+                                   const std::set<journal::Place>& places,
+                                   const journal::SelectiveWalk& walk);
+// Whether a walk failed because this node has not kept those blocks.
+bool lacks_history(const Error& error);
 
 // The deal of a row that hides nothing, with that row as its only step. `state` is that of `now`, at the row or later.
 std::optional<Deal> deal_of(const ReadView& state, const contracts::Context& now,

@@ -13,6 +13,7 @@
 #include "contracts/rights/grant_chain.h"
 #include "contracts/rights/split.h"
 #include "ledger/model/split_keys.h"
+#include "node/reports/deals/advances.h"
 
 namespace sanquan::deals {
 namespace {
@@ -198,7 +199,7 @@ Payees payees_of(const contracts::Parts& parts) {
 // What each payee still gets if the whole rest is earned. The rules know who owned a series in which period.
 Payees payees_of_rest(const ReadView& state, const contracts::Context& now, const Deal& deal,
                       const wire::DepositRecord& deposit) {
-    Sum rest = deal.sums.held;
+    Sum rest = accounting::sum_of(contracts::rest_of_deposit(deposit));
     const Sum drawn = accounting::sum_of(*Amount::decode(deposit.drawn().amount()));
     Payees payees = payees_of(contracts::parts_of_deposit(
         state, now, *peek<wire::OrderRecord>(state, keys::order(deal.order)),
@@ -215,10 +216,13 @@ Payees payees_of_rest(const ReadView& state, const contracts::Context& now, cons
 
 }  // namespace
 
+bool is_same_part(const Part& one, const Part& other) {
+    return one.payee == other.payee && one.role == other.role && one.source == other.source;
+}
+
 void merge_part(std::vector<Part>& parts, const Part& more) {
-    const auto same = std::ranges::find_if(parts, [&](const Part& part) {
-        return part.payee == more.payee && part.role == more.role && part.source == more.source;
-    });
+    const auto same =
+        std::ranges::find_if(parts, [&](const Part& part) { return is_same_part(part, more); });
     if (same == parts.end()) {
         parts.push_back(more);
         return;
@@ -244,9 +248,12 @@ std::vector<Part> parts_paid(const ReadView& state, const contracts::Context& no
 
 std::vector<Part> parts_unpaid(const ReadView& state, const contracts::Context& now,
                                const Deal& deal) {
-    const Sum held = deal.sums.held;
-    const Sum lapsed =
-        std::min(deal.sums.returned - deal.sums.refunded, deal.agreed - deal.sums.gross - held);
+    Sums cash;
+    for (const Step& step : deal.steps) {
+        cash.add(step.is_too_large ? Sums() : in_cash(step));
+    }
+    const Sum held = cash.held;
+    const Sum lapsed = std::min(cash.returned - cash.refunded, deal.agreed - cash.gross - held);
     std::vector<Part> parts;
     if (held <= 0 && lapsed <= 0) {
         return parts;

@@ -15,7 +15,9 @@ std::vector<Part> parts_paid(const ReadView& state, const contracts::Context& no
 std::vector<Part> parts_unpaid(const ReadView& state, const contracts::Context& now,
                                const Deal& deal);
 
-// Adds to the part with the same payee, role and source.
+// Whether they have the same payee, role and source.
+bool is_same_part(const Part& one, const Part& other);
+// Adds to the same part.
 void merge_part(std::vector<Part>& parts, const Part& more);
 
 }  // namespace sanquan::deals

@@ -6,6 +6,7 @@
 #include "contracts/core/records.h"
 #include "contracts/money/deposit_records.h"
 #include "ledger/model/state_keys.h"
+#include "node/reports/deals/advances.h"
 
 namespace sanquan::deals {
 namespace {
@@ -93,7 +94,7 @@ void Sight::hide(Deal& deal) {
                               (level >= Level::kOrder && step.is_of_order) ||
                               (level == Level::kSeller &&
                                (step.kind != journal::Kind::kPaidUse || pays(step, reader)));
-        if (!is_shown && step.sums != Sums()) {
+        if (!is_shown && moves_money(step)) {
             step.sums = deal.sums = {};
             step.hides_sums = deal.hides_sums = true;
         }

@@ -14,6 +14,7 @@
 #include "node/index/interests.h"
 #include "node/index/row_filer.h"
 #include "node/reports/books/statement_page.h"
+#include "node/reports/deals/advances.h"
 #include "node/reports/deals/deal_tables.h"
 #include "node/reports/journal/derive.h"
 #include "tests/game/game.h"
@@ -193,6 +194,36 @@ TEST_CASE("a party's pages hold what a scan of all rows finds", "[journal][deals
     }
     CHECK(deal_rows > 1'000);
     CHECK(lines > 100);
+}
+
+TEST_CASE("a refund counts against held money, and the sums end as in cash", "[deals]") {
+    const auto step_of = [](deals::Sums sums, deals::Sum fee) {
+        deals::Step step;
+        step.sums = sums;
+        step.parts = {{.payee = "SELLER", .received = sums.net() - fee},
+                      {.payee = "EXCHANGE", .received = fee}};
+        return step;
+    };
+    const deals::Step month = step_of({.held = -300, .gross = 300}, 9);
+    for (const deals::Sum refund : {1, 300, 599, 600, 750, 900}) {
+        const bool returns_rest = refund == 300;
+        const std::vector<deals::Step> cash{
+            step_of({.paid = 900, .held = 900}, 0), month,
+            step_of({.refunded = refund, .returned = refund}, 0),
+            returns_rest ? step_of({.held = -600, .returned = 600}, 0) : month,
+            returns_rest ? deals::Step() : month};
+        deals::Deal deal;
+        deal.steps = cash;
+        deals::count_against_held(deal.steps);
+        CHECK((deal.steps[2].sums.refunded == std::max<deals::Sum>(refund - 600, 0)));
+        for (std::size_t i = 0; i < cash.size(); ++i) {
+            deal.sums.add(deal.steps[i].sums);
+            CHECK((deal.sums.held >= 0 && deal.sums.net() >= 0));
+            CHECK((deal.sums.paid == deal.sums.held + deal.sums.net() + deal.sums.returned));
+            CHECK((deals::in_cash(deal.steps[i]) == cash[i].sums));
+        }
+        CHECK((deal.sums.held == 0 && deals::advanced_by(deal, month.parts.front()) == 0));
+    }
 }
 
 }  // namespace

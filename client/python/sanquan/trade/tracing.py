@@ -119,4 +119,4 @@ async def load_trace(session: Session, subject: str | Path, salt: bytes) -> Trac
                  deals=tuple([await _read_deal(session, one) for one in raw["deals"]]),
                  totals={one["held"]["currency"]: await _read_income(session, one) for one in raw["totals"]},
                  deals_hidden=raw["deals_hidden"],
-                 complete=not (is_cut or raw["products_left_off"] or raw["deals_left_off"] or "deals_unknown" in raw), raw=raw)
+                 complete=not (is_cut or raw["products_left_off"] or raw["deals_left_off"] or "deals_unknown" in raw or "totals_hidden" in raw), raw=raw)

@@ -37,14 +37,15 @@ import ActionButtons from '../../shared/forms/ActionButtons.vue';
 import ActionDialog from '../../shared/forms/ActionDialog.vue';
 import { action } from '../../shared/forms/form';
 import { amountOf, type JournalRow, kindName, rowsOf, type Sheet } from '../../shared/records/tables';
-import type { Step } from '../../shared/vouchers/case-words';
+import type { CaseAnswer } from '../../shared/vouchers/case-file';
+import { caseTotals, type Step } from '../../shared/vouchers/case-words';
 import CaseAsset from './CaseAsset.vue';
 import { closeCase, handOver } from './decisions';
 import { knownReasons, lacksReasons, saveReasons, takeReasons, withReasons } from './reasons';
 
 const ASSETS_SHOWN = 5;
 const { id } = defineProps<{ id: string }>();
-const loaded = useLoad(() => get<Sheet>(`${CASES_PATH}/${encodeURIComponent(id)}`, { lang: 'zh' }));
+const loaded = useLoad(() => get<Sheet & CaseAnswer>(`${CASES_PATH}/${encodeURIComponent(id)}`, { lang: 'zh', deals: true }));
 const found = computed(() => casesOf(loaded.data)[0]);
 const answer = computed(() => loaded.data ?? { tables: [] });
 const revealed = computed(() => withReasons(answer.value));
@@ -53,6 +54,7 @@ const opening = computed(() => rowsOf<Step>(revealed.value, 'opening').at(0));
 const trades = computed(() =>
   rowsOf<JournalRow>(loaded.data, rowsOf(loaded.data, 'journal').length ? 'journal' : 'trades'),
 );
+const totals = computed(() => (loaded.data ? caseTotals(loaded.data) : []));
 const heading = computed(() => (opening.value ? t('引用的流水', 'Cited rows') : t('相关交易', 'Its trades')));
 const save = async () => (await import('./saving')).saveCase(id);
 const assets = computed(() => [...new Set(trades.value.flatMap((row) => row.asset ?? []))].slice(-ASSETS_SHOWN));
@@ -131,6 +133,7 @@ const beats = computed(() => {
         </section>
         <section v-if="!found.day" class="card">
           <h2>{{ heading }}</h2>
+          <p v-for="line in totals" :key="line">{{ line }}</p>
           <p v-if="found.rows.length > trades.length" class="muted">
             {{
               t(

@@ -69,7 +69,7 @@ async function pageOf(answer: CaseAnswer & Book): Promise<string> {
 }
 
 export async function saveCase(id: string): Promise<void> {
-  const answer = await get<CaseAnswer & Book>(`${CASES_PATH}/${encodeURIComponent(id)}`, { lang: 'zh' });
+  const answer = await get<CaseAnswer & Book>(`${CASES_PATH}/${encodeURIComponent(id)}`, { lang: 'zh', deals: true });
   const page = await pageOf(withReasons(answer));
   const evidence = caseDigest(contentHash(status.value), utf8(page));
   const values = [

@@ -5,7 +5,7 @@ import NoticeBar from '../../frame/components/NoticeBar.vue';
 import { dateTime } from '../../frame/format';
 import { t, text, visible } from '../../frame/language';
 import type { VerifiedCase } from '../../shared/vouchers/case-file';
-import { caseAccount, caseLimits, citedHeadings, citedLines } from '../../shared/vouchers/case-words';
+import { caseAccount, caseLimits, citedHeadings, citedLines, dealHeadings, dealLines } from '../../shared/vouchers/case-words';
 import ProofBasis from './ProofBasis.vue';
 
 const { name, found } = defineProps<{ name: string; found: VerifiedCase }>();
@@ -16,6 +16,7 @@ const headline = computed(() => {
     `${who} (${id}) signed this case file at ${when}, and nothing in it has changed.`,
   );
 });
+const tables = computed(() => [{ headings: dealHeadings(), lines: dealLines(found.answer) }, { headings: citedHeadings(), lines: citedLines(found) }].filter(({ lines }) => lines.length));
 </script>
 
 <template>
@@ -35,15 +36,15 @@ const headline = computed(() => {
       )
     }}</NoticeBar>
     <p v-for="(line, index) in caseAccount(found.answer)" :key="index" translate="no">{{ line }}</p>
-    <div class="rows" tabindex="0">
+    <div v-for="{ headings, lines } in tables" :key="headings[0]" class="rows" tabindex="0">
       <table>
         <thead>
           <tr>
-            <th v-for="heading in citedHeadings()" :key="heading">{{ heading }}</th>
+            <th v-for="heading in headings" :key="heading">{{ heading }}</th>
           </tr>
         </thead>
         <tbody translate="no">
-          <tr v-for="line in citedLines(found)" :key="line[0]">
+          <tr v-for="(line, row) in lines" :key="row">
             <td v-for="(cell, index) in line" :key="index">{{ cell }}</td>
           </tr>
         </tbody>
