@@ -119,6 +119,8 @@ test('the office sees its income, and that the platform has its file', async () 
   await read(bureau, 'ending');
   await stage.dismiss(bureau.page);
   await bureau.follow('查看衍生产品与收益');
+  assert.equal(await bureau.page.locator('[data-sum=received]').innerText(), '¥75.00');
+  await read(bureau, 'trace');
   await bureau.sees('已取得第 1 版');
 });
 
@@ -191,6 +193,7 @@ test('the office entrusts one more file, changes its share, and ends everything'
   await bureau.visit('products/entrusted');
   await bureau.act('终止全部授权', { 理由: '机构调整' });
   await bureau.sees('目前没有授权运营的数据');
+  await bureau.page.locator('[data-test=income]').getByText('¥150.00').waitFor();
 });
 
 test('these pages read well in Chinese, and on a phone', () => assert.deepEqual(findings, []));

@@ -1,22 +1,45 @@
-<!-- A product's customers, money and story, for its seller and its exchange. -->
+<!-- What an asset and its products have earned, and who has them. -->
 <script setup lang="ts">
-import { hasRules4 } from '../../frame';
+import { hasRules4, link, LoadState, me, PartyName, percent, t, useLoad, word } from '../../frame';
 import UsageCard from '../../shared/calls/UsageCard.vue';
+import IncomeSummary from '../../shared/figures/IncomeSummary.vue';
+import { loadSums } from '../../shared/figures/sums';
+import TraceView from '../../shared/trace/TraceView.vue';
 import CustomerList from './CustomerList.vue';
-import ListingMoney from './ListingMoney.vue';
 import ListingStory from './ListingStory.vue';
+import OpenOrders from './OpenOrders.vue';
 import type { Product } from './product';
+import ProductMoney from './ProductMoney.vue';
 
-defineProps<{ product: Product; sells: boolean }>();
+/** Only a seller and its exchange have the `product`. */
+const { code } = defineProps<{ code: string; product?: Product; sells: boolean; earns: boolean }>();
+const sums = useLoad(async () => (me.value ? loadSums({ asset: code, products: true }) : undefined));
 </script>
 
 <template>
-  <div class="split">
-    <div class="stack">
-      <ListingMoney :listing="product.listing" />
-      <CustomerList v-if="sells && hasRules4()" :asset="product.asset.code" :plans="product.plans" />
-      <UsageCard v-if="sells && product.listing.calls" :asset="product.asset.code" :listing="product.listing.id" />
+  <div class="stack">
+    <LoadState :of="sums">
+      <IncomeSummary v-if="sums.data && earns" :sums="sums.data" />
+      <ProductMoney v-if="sums.data" :sums="sums.data" />
+    </LoadState>
+    <OpenOrders v-if="product" :asset="code" />
+    <TraceView :code="code" />
+    <p>
+      <a :href="link('trace')">{{ t('查询一份文件的归属', 'Find out whose a file is') }}</a>
+    </p>
+    <div v-if="product" class="split">
+      <div class="stack">
+        <CustomerList v-if="sells && hasRules4()" :asset="code" :plans="product.plans" />
+        <UsageCard v-if="sells && product.listing.calls" :asset="code" :listing="product.listing.id" />
+        <section v-if="product.listing.terms.split.length" class="card">
+          <h2>{{ t('本挂牌的分成比例', 'This listing’s split') }}</h2>
+          <p v-for="(share, index) in product.listing.terms.split" :key="index" class="page-head">
+            <span><PartyName :id="share.organisation" /> · {{ word(share.part) }}</span>
+            {{ percent(share.basis_points) }}
+          </p>
+        </section>
+      </div>
+      <ListingStory :listing="product.listing" />
     </div>
-    <ListingStory :listing="product.listing" />
   </div>
 </template>

@@ -1,4 +1,4 @@
-<!-- What the data is: its description, its fields and what the register says of it. -->
+<!-- What the data is: its topics, its fields and what the register says of it. -->
 <script setup lang="ts">
 import { computed } from 'vue';
 import { date, formatName, link, may, me, t, text, visible, word } from '../../frame';
@@ -29,10 +29,7 @@ const period = computed(() =>
 <template>
   <section class="card stack">
     <h2>{{ t('数据说明', 'About the data') }}</h2>
-    <p v-if="text(product.about.description)" class="description" translate="no">
-      {{ text(product.about.description) }}
-    </p>
-    <p v-else class="muted">{{ t('卖方未提供描述。', 'The seller has given no description.') }}</p>
+    <p v-if="!text(product.about.description)" class="muted">{{ t('卖方未提供描述。', 'The seller has given no description.') }}</p>
     <div v-if="topics.length" class="chips" translate="no">
       <a v-for="topic in topics" :key="topic" :href="link('shop', '', { q: topic })">{{ visible(topic) }}</a>
     </div>
@@ -65,9 +62,6 @@ const period = computed(() =>
 </template>
 
 <style scoped>
-.description {
-  white-space: pre-line;
-}
 .facts {
   margin-top: 16px;
 }

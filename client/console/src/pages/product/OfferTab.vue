@@ -1,7 +1,7 @@
 <!-- A product as buyers see it, with its plans and editions. -->
 <script setup lang="ts">
 import { computed, defineAsyncComponent } from 'vue';
-import { hasRules4, may, me, t } from '../../frame';
+import { hasRules4, may, me, t, text } from '../../frame';
 import InspectionCard from '../../shared/inspection/InspectionCard.vue';
 import ReachNotice from '../../shared/downloads/ReachNotice.vue';
 import SampleView from '../../shared/samples/SampleView.vue';
@@ -9,6 +9,7 @@ import CallRoutes from './CallRoutes.vue';
 import DataFacts from './DataFacts.vue';
 import PriceCard from './PriceCard.vue';
 import type { Product } from './product';
+import ProductLead from './ProductLead.vue';
 import PublicityChoice from './PublicityChoice.vue';
 import QualityReport from './QualityReport.vue';
 import SealedOffer from './SealedOffer.vue';
@@ -25,6 +26,7 @@ const inspections = computed(() => inspectionsIn(product.about));
 
 <template>
   <SuccessorNotice :product="product" />
+  <ProductLead :description="text(product.about.description)" />
   <div :key="product.listing.id" class="split">
     <div class="stack side">
       <PriceCard :listing="product.listing" :about="product.about" :plans="product.plans" :manages="manages" />
@@ -36,8 +38,8 @@ const inspections = computed(() => inspectionsIn(product.about));
       <PublicityChoice v-if="sells && may('sell')" :product="product" />
     </div>
     <div class="stack">
-      <InspectionCard v-if="inspections && !product.listing.calls" :inspections="inspections" />
       <SampleView :announced="product.about.has_sample" :asset="product.asset.code" :seller="product.listing.seller" />
+      <InspectionCard v-if="inspections && !product.listing.calls" :inspections="inspections" />
       <DataFacts :product="product" />
       <EditionList
         v-if="product.about.series || (sells && hasRules4() && !product.listing.calls)"
@@ -67,7 +69,7 @@ const inspections = computed(() => inspectionsIn(product.about));
 </template>
 
 <style scoped>
-/* The price comes first on a phone and for a screen reader, and stands at the right on a wide screen. */
+/* The price follows the description on a phone and for a screen reader, and stands at the right on a wide screen. */
 @media (min-width: 901px) {
   .side {
     position: sticky;

@@ -15,6 +15,7 @@ import {
   useLoad,
 } from '../../frame';
 import { showsOwnProduct, titles } from '../../frame/header/menu';
+import { isSupervisor } from '../../frame/roles';
 import ActionDialog from '../../shared/forms/ActionDialog.vue';
 import OfferTab from './OfferTab.vue';
 import { isListingId, loadSubject } from './subject';
@@ -37,6 +38,7 @@ const isReader = (party?: string) => Boolean(party) && party === me.value?.id;
 const sells = computed(() => isReader(product.value?.listing.seller));
 const manages = computed(() => sells.value || isReader(product.value?.listing.terms.exchange));
 const isOwn = computed(() => sells.value || asset.value?.asset.owners.some((one) => isReader(one.organisation)));
+const earns = computed(() => Boolean(isOwn.value) || manages.value);
 watchEffect((onCleanup) => {
   showsOwnProduct.value = Boolean(isOwn.value);
   onCleanup(() => (showsOwnProduct.value = false));
@@ -51,7 +53,7 @@ const tabs = computed(() =>
       title: provision.value || loaded.data?.isWithdrawn ? t('提供与交付', 'Provision') : t('销售与交付', 'Sale'),
       isShown: isOwn.value || (me.value && !product.value && !provision.value) || route.query.tab === 'sale',
     },
-    { id: 'customers', title: t('客户', 'Customers'), isShown: manages.value },
+    { id: 'customers', title: t('收益与追溯', 'Income and trace'), isShown: earns.value || isSupervisor.value || route.query.tab === 'customers' },
     { id: 'record', title: t('登记信息', 'Record'), isShown: true },
     { id: 'rights', title: t('权利', 'Rights'), isShown: true },
     { id: 'history', title: t('历史', 'History'), isShown: true },
@@ -93,10 +95,7 @@ const tab = computed(() => {
       <OfferTab v-if="tab === 'offer' && product" :product="product" :manages="manages" />
       <DatasetTab v-else-if="tab === 'dataset' && provision" :provision="provision" />
       <CustomersTab
-        v-else-if="tab === 'customers' && product"
-        :key="product.listing.id"
-        :product="product"
-        :sells="sells"
+        v-else-if="tab === 'customers'" :key="product?.listing.id" :code="asset.code" :product="manages ? product : undefined" :earns="earns" :sells="sells"
       />
       <RecordTab v-else-if="tab === 'record'" :code="asset.code" />
       <RightsTab v-else-if="tab === 'rights'" :shown="asset" />
@@ -106,8 +105,8 @@ const tab = computed(() => {
     </template>
     <DatasetTab v-else-if="provision" :provision="provision" />
   </LoadState>
-  <!-- The history's list of statements brings its own. -->
-  <ActionDialog v-if="tab !== 'history'" :key="tab" />
+  <!-- The trace and the history's list of statements bring their own. -->
+  <ActionDialog v-if="tab !== 'history' && tab !== 'customers'" :key="tab" />
 </template>
 
 <style scoped>

@@ -2,7 +2,9 @@
 <script setup lang="ts">
 import type { api } from '@sanquan/client';
 import { computed, ref } from 'vue';
-import { assetTitle, LoadState, t, text, useLoad } from '../../frame';
+import { assetTitle, link, LoadState, t, text, useLoad } from '../../frame';
+import IncomeSummary from '../../shared/figures/IncomeSummary.vue';
+import { figureText, incomeFrom, loadSums, paidRows } from '../../shared/figures/sums';
 import ItemList from '../../shared/lists/ItemList.vue';
 import { loadList, loadListings, myId } from '../../shared/records/records';
 import ProductRow from './ProductRow.vue';
@@ -23,6 +25,7 @@ const products = useLoad(async () => {
     codes: [...new Set([...[...titles.keys()].reverse(), ...own.map(({ terms }) => terms.asset)])],
   };
 });
+const sums = useLoad(() => loadSums({ party: myId() }));
 const filter = ref('');
 const titleOf = (code: string) => text(products.data?.titles.get(code)) || assetTitle(code);
 const shown = computed(() =>
@@ -33,6 +36,9 @@ const shown = computed(() =>
 </script>
 
 <template>
+  <LoadState :of="sums">
+    <IncomeSummary v-if="sums.data && (products.data?.codes.length || paidRows(sums.data, 'totals').length)" :sums="sums.data" />
+  </LoadState>
   <LoadState :of="products">
     <label v-if="(products.data?.codes.length ?? 0) > UNFILTERED_MAX" class="desk-filters">
       {{ t('名称或编码', 'Title or code') }} <input v-model.trim="filter" class="desk-input" />
@@ -47,7 +53,11 @@ const shown = computed(() =>
           : t('贵方还没有产品，请从“出售数据”开始。', 'You have no products yet. Begin with Sell data.')
       "
     >
-      <ProductRow :key="item" :code="item" :title="titleOf(item)" :listings="products.data?.byId" />
+      <ProductRow :key="item" :code="item" :title="titleOf(item)" :listings="products.data?.byId">
+<p v-if="incomeFrom(sums.data, item).length">
+<a :href="link('product', item, { tab: 'customers' })">{{ t('累计收入', 'Income') }} {{ figureText(incomeFrom(sums.data, item), 'received') }}</a>
+</p>
+</ProductRow>
     </ItemList>
   </LoadState>
 </template>

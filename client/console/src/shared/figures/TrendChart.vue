@@ -12,7 +12,8 @@ const { steps, measure, title } = defineProps<{
   title: string;
 }>();
 const currency = computed(() => steps[0].currency ?? '');
-const sizeOf = (figure?: string) => (measure === 'trades' ? Number(figure) : magnitude(figure, currency.value));
+const sizeOf = (figure?: string) => (measure === 'trades' ? Number(figure) : magnitude(figure, currency.value) * (Number(figure) < 0 ? -1 : 1));
+const sizes = computed(() => [0, ...steps.map((step) => sizeOf(step[measure]))]);
 const figureOf = (step: Step) => (measure === 'trades' ? count(step.trades) : money(step[measure], currency.value));
 const traded = computed(() => steps.filter((step) => Number(step.trades)));
 const scale = computed(() =>
@@ -21,14 +22,16 @@ const scale = computed(() =>
         Math.max(...traded.value.map((step) => sizeOf(step.highest))),
         Math.min(...traded.value.map((step) => sizeOf(step.lowest))),
       )
-    : scaleFor(Math.max(...steps.map((step) => sizeOf(step[measure]))), 0, measure === 'trades' ? 1 : 0),
+    : scaleFor(Math.max(...sizes.value), Math.min(...sizes.value), measure === 'trades' ? 1 : 0),
 );
 const slot = computed(() => 100 / steps.length);
 const barWidth = computed(() => Math.min(slot.value * 0.7, 7));
 const x = (step: Step, offset = 0) => `${(steps.indexOf(step) + 0.5) * slot.value + offset}%`;
 const height = (figure?: string) => 100 * scale.value.place(sizeOf(figure));
 const y = (figure?: string) => `${100 - height(figure)}%`;
-const barHeight = (step: Step) => Math.max(height(step[measure]), 1);
+const barHeight = (step: Step) => Math.max(Math.abs(height(step[measure]) - height('0')), 1);
+// Income is negative in a period with more refunds than sales.
+const barTop = (step: Step) => height('0') + (Number(step[measure]) < 0 ? 0 : barHeight(step));
 const labelled = computed(() => {
   // The chart of value is the wide one, and hours have the longest labels.
   const room = (measure === 'value' ? 4 : 3) - (steps[0].unit === 'hour' ? 1 : 0);
@@ -58,9 +61,12 @@ const summary = computed(() => {
 <template>
   <figure class="card">
     <figcaption>
+<div>
       <h2>{{ title }}</h2>
       <small class="muted">{{ caption }}</small>
-    </figcaption>
+    </div>
+<slot />
+</figcaption>
     <svg role="img" :aria-label="summary" @pointerleave="pointed = undefined">
       <g v-for="tick in scale.ticks" :key="tick">
         <line
@@ -70,7 +76,7 @@ const summary = computed(() => {
           :y2="`${100 - 100 * scale.place(tick)}%`"
         />
         <text x="-8" dy="4" text-anchor="end" :y="`${100 - 100 * scale.place(tick)}%`">
-          {{ (measure !== 'trades' && currency === 'CNY' ? '¥' : '') + tickText(tick) }}
+          {{ (tick < 0 ? '−' : '') + (measure !== 'trades' && currency === 'CNY' ? '¥' : '') + tickText(Math.abs(tick)) }}
         </text>
       </g>
       <text v-for="step in labelled" :key="step.start" :x="x(step)" y="100%" dy="20" text-anchor="middle">
@@ -93,7 +99,7 @@ const summary = computed(() => {
           v-else
           rx="2"
           :x="x(step, -barWidth / 2)"
-          :y="`${100 - barHeight(step)}%`"
+          :y="`${100 - barTop(step)}%`"
           :width="`${barWidth}%`"
           :height="`${barHeight(step)}%`"
         />
@@ -115,6 +121,11 @@ const summary = computed(() => {
 figure {
   margin: 0;
   break-inside: avoid;
+}
+figcaption {
+ display: flex;
+ align-items: start;
+ justify-content: space-between;
 }
 h2 {
   margin: 0;

@@ -9,7 +9,7 @@ export interface Scale {
   place(value: number): number;
 }
 
-/** Round ticks from zero. Where the values differ more than a hundredfold, `least` allows powers of ten. */
+/** Round ticks that include zero. Where the values differ more than a hundredfold, `least` allows powers of ten. */
 export function scaleFor(most: number, least = 0, finest = 0): Scale {
   if (least > 0 && most > 100 * least) {
     const low = Math.floor(Math.log10(least));
@@ -21,14 +21,15 @@ export function scaleFor(most: number, least = 0, finest = 0): Scale {
       place: (value) => Math.max(0, (Math.log10(value) - low) / (steps * stride)),
     };
   }
-  const rough = Math.max((most || 1) / 4, finest);
+  const rough = Math.max((most - Math.min(least, 0) || 1) / 4, finest);
   const power = 10 ** Math.floor(Math.log10(rough));
   const stride = power * ([1, 2, 5].find((factor) => factor * power >= rough) ?? 10);
-  const steps = Math.max(1, Math.ceil(most / stride));
+  const below = Math.ceil(Math.max(-least, 0) / stride);
+  const steps = Math.max(1, below + Math.ceil(most / stride));
   return {
-    ticks: Array.from({ length: steps + 1 }, (_, index) => index * stride),
+    ticks: Array.from({ length: steps + 1 }, (_, index) => (index - below) * stride),
     isLogarithmic: false,
-    place: (value) => value / (steps * stride),
+    place: (value) => (value / stride + below) / steps,
   };
 }
 

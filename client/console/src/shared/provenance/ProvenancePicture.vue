@@ -6,7 +6,7 @@ import { me, money, partyName, t, text, word } from '../../frame';
 import { ElButton } from '../../frame/widgets';
 import { toneOf } from '../assets/tone';
 import BoxDetails from './BoxDetails.vue';
-import { BOX, type Box, makePicture, pathOf, totals } from './picture';
+import { BOX, type Box, makePicture, pathOf } from './picture';
 
 const props = defineProps<{ provenance: api.Provenance }>();
 const picture = computed(() => makePicture(props.provenance));
@@ -34,13 +34,14 @@ function nameOf(box: Box): string {
   return box.entry.title ? text(box.entry.title) : t('未公开的资产', 'Undisclosed asset');
 }
 
-const sumText = (rows: api.Trade[]): string =>
-  totals(rows)
-    .map((sum) => money(sum))
-    .join(' + ');
+/** Several payments are only counted: the picture may lack some, and sums come from the node's deals. */
+function paymentsText(rows: api.Trade[]): string {
+  if (rows.length > 1) return t(`${rows.length} 笔`, `${rows.length} payments`);
+  return rows.at(0)?.price ? money(rows[0].price) : '';
+}
 
 function captionOf({ role, entry, trades, refunds }: Box): string {
-  const [number, refunded] = [String(trades.length), sumText(refunds)];
+  const [number, refunded] = [String(trades.length), paymentsText(refunds)];
   if (role === 'buyer' && refunded) return t(`买方 · 已退款 ${refunded}`, `Buyer · ${refunded} refunded`);
   if (role === 'buyer') return t(`买方 · ${number} 笔`, `Buyer · ${number} ${number === '1' ? 'trade' : 'trades'}`);
   const roles = { subject: t('本资产', 'This asset'), source: t('来源', 'Source'), product: t('产品', 'Product') };
@@ -52,7 +53,7 @@ const drawn = computed(() =>
     box,
     name: nameOf(box),
     caption: captionOf(box),
-    label: box.role === 'buyer' ? sumText(box.trades) || t('付款', 'payment') : t('授权', 'grant'),
+    label: box.role === 'buyer' ? paymentsText(box.trades) || t('付款', 'payment') : t('授权', 'grant'),
     classes: [box.role, { stopped: box.role !== 'buyer' && toneOf(box.entry.effective_status) === 'bad' }],
     place: { left: px(box.x), top: px(box.y), width: px(BOX.width), height: px(BOX.height) },
   })),

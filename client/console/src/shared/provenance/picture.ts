@@ -1,6 +1,5 @@
 // Lays out a provenance answer in linear time: sources on the left, products and buyers on the right.
 import type { api } from '@sanquan/client';
-import type { Money } from '../../frame';
 
 export const BOX = { width: 230, height: 58 };
 const STEP = { x: 380, y: 74 };
@@ -39,15 +38,6 @@ function groupBy<T, K>(items: T[], keyOf: (item: T) => K): Map<K, T[]> {
     groups.set(keyOf(item), group);
   }
   return groups;
-}
-
-/** The sums that the reader may see, with one sum for each currency. */
-export function totals(trades: api.Trade[]): Money[] {
-  const prices = trades.flatMap((trade) => trade.price ?? []);
-  return [...groupBy(prices, (price) => price.currency)].map(([currency, group]) => ({
-    currency,
-    amount: String(group.reduce((sum, price) => sum + BigInt(price.amount), 0n)),
-  }));
 }
 
 function assetBox(entry: api.ProvenanceNode, role: Box['role']): Box {

@@ -17,12 +17,7 @@ const provenance = useLoad(() => get<api.Provenance>(`${path}/provenance`));
   <LoadState :of="trace">
     <div v-if="trace.data" class="stack">
       <SignInPrompt v-if="!me" />
-      <section class="card">
-        <h2>{{ t('来源与去向', 'Where it went') }}</h2>
-        <LoadState :of="provenance"
-          ><ProvenancePicture v-if="provenance.data" :provenance="provenance.data"
-        /></LoadState>
-      </section>
+      <DealTable :trace="trace.data" />
       <section class="card" data-test="holders">
         <h2>{{ t('当前持有方', 'Who holds it today') }}</h2>
         <HolderTable v-for="one in [trace.data.asset, ...trace.data.products]" :key="one.code" :asset="one" />
@@ -30,7 +25,12 @@ const provenance = useLoad(() => get<api.Provenance>(`${path}/provenance`));
           t('衍生产品可能不全。', 'Some products may be missing.')
         }}</NoticeBar>
       </section>
-      <DealTable :trace="trace.data" />
+      <section class="card">
+        <h2>{{ t('来源与去向', 'Where it went') }}</h2>
+        <LoadState :of="provenance"
+          ><ProvenancePicture v-if="provenance.data" :provenance="provenance.data"
+        /></LoadState>
+      </section>
     </div>
   </LoadState>
   <ActionDialog />

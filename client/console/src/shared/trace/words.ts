@@ -1,8 +1,7 @@
 // The words of a trace. One that a newer node has added is shown as it came.
 import type { api } from '@sanquan/client';
 import { money, t } from '../../frame';
-
-export const hiddenText = () => t('不可见', 'hidden');
+import { hiddenText } from '../figures/sums';
 
 export const standingText = (standing: string) =>
   ({
@@ -24,8 +23,8 @@ export const basisText = (basis: string) =>
     cancelled: t('已取消', 'cancelled'),
   })[basis] ?? basis;
 
-export const noIncomeText = (trace: api.Trace, { kind }: api.TracedDeal) =>
-  !trace.deals_hidden || ['free', 'exchange'].includes(kind) ? '–' : hiddenText();
+export const noIncomeText = (trace: api.Trace, { kind, hidden }: api.TracedDeal) =>
+  !(trace.deals_hidden || hidden?.includes('income')) || ['free', 'exchange'].includes(kind) ? '–' : hiddenText();
 
 export function priceText({ kind, price }: api.TracedDeal): string {
   if (['free', 'cancelled', 'exchange'].includes(kind) || (kind === 'per-use' && !price)) return basisText(kind);

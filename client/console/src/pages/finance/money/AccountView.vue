@@ -13,6 +13,8 @@ import PortalContact from '../../../shared/accounts/PortalContact.vue';
 import RequestItem from '../../../shared/accounts/RequestItem.vue';
 import { isOpen, loadRequests } from '../../../shared/accounts/requests';
 import UsageCard from '../../../shared/calls/UsageCard.vue';
+import IncomeSummary from '../../../shared/figures/IncomeSummary.vue';
+import { loadSums, paidRows } from '../../../shared/figures/sums';
 import ActionButtons from '../../../shared/forms/ActionButtons.vue';
 import { myId } from '../../../shared/records/records';
 import { hasRequests } from '../../../shared/records/statements';
@@ -39,6 +41,12 @@ const account = useLoad(
   },
   { live: true },
 );
+const sums = useLoad(() => loadSums({ party: myId() }));
+// Otherwise a price that has just been paid out would be both available and pending.
+watch(
+  () => account.data && JSON.stringify(account.data.balances),
+  (_, before) => before && sums.reload(),
+);
 const requests = computed(() => account.data && [...account.data.open, ...account.data.closed.slice(0, CLOSED_MAX)]);
 const custody = computed(() => account.data?.custody);
 const actions = computed(() => {
@@ -61,6 +69,9 @@ watch(
 </script>
 
 <template>
+  <LoadState :of="sums">
+    <IncomeSummary v-if="sums.data && paidRows(sums.data, 'totals').length" :sums="sums.data" />
+  </LoadState>
   <div class="split account">
     <div class="stack">
       <section class="card stack">
@@ -81,7 +92,7 @@ watch(
           )
         }}</NoticeBar>
       </section>
-      <PendingMoney v-if="account.data" :balances="account.data.balances" :payouts="account.data.custody.payouts" />
+      <PendingMoney v-if="account.data" :sums="sums.data" :payouts="account.data.custody.payouts" />
       <DealList />
       <UsageCard />
       <template v-if="custody">

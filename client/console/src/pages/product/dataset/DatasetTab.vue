@@ -16,6 +16,7 @@ import {
 import InspectionCard from '../../../shared/inspection/InspectionCard.vue';
 import { linesOf, type Provision } from '../../../shared/provision/provision';
 import ProvisionFacts from '../../../shared/provision/ProvisionFacts.vue';
+import ProductLead from '../ProductLead.vue';
 import AccessCard from './AccessCard.vue';
 import EntrustedCard from './EntrustedCard.vue';
 import FileCheck from './FileCheck.vue';
@@ -38,6 +39,7 @@ const inspections = computed(() => inspectionsIn(provision));
 </script>
 
 <template>
+  <ProductLead :description="text(provision.description)" />
   <div class="split">
     <div class="stack side">
       <NoticeBar
@@ -54,9 +56,9 @@ const inspections = computed(() => inspectionsIn(provision));
       </template>
     </div>
     <div class="stack">
+      <FirstRows v-if="provision.obtainable && provision.edition_path" :path="provision.edition_path" />
       <section class="card stack">
         <h2>{{ t('数据说明', 'About the data') }}</h2>
-        <p v-if="text(provision.description)" class="description" translate="no">{{ text(provision.description) }}</p>
         <dl class="facts">
           <dt>{{ t('提供方', 'Provider') }}</dt>
           <dd translate="no">{{ text(provision.provider_name) }}</dd>
@@ -73,7 +75,6 @@ const inspections = computed(() => inspectionsIn(provision));
           </template>
         </dl>
       </section>
-      <FirstRows v-if="provision.obtainable && provision.edition_path" :path="provision.edition_path" />
       <InspectionCard v-if="inspections" :inspections="inspections" is-provided />
       <ProvidedEditions
         v-if="provision.obtainable && provision.edition > 1 && (isOpen || provision.grant)"
@@ -84,10 +85,6 @@ const inspections = computed(() => inspectionsIn(provision));
 </template>
 
 <style scoped>
-.description {
-  margin-bottom: 16px;
-  white-space: pre-line;
-}
 @media (min-width: 901px) {
   .side {
     order: 1;

@@ -130,7 +130,7 @@ watch(
         <p class="row no-print">
           <OfferLink :offers="offersOf(code)">{{ t('购买许可：', 'Buy a licence:') }}</OfferLink>
           <a :href="link('market', '', { day: 'all', asset: code })">{{ t('全部交易', 'All trades') }}</a>
-          <a :href="link('trace', code)">{{ t('持有方与收益', 'Holders and income') }}</a>
+          <a :href="link('product', code, { tab: 'customers' })">{{ t('持有方与收益', 'Holders and income') }}</a>
         </p>
         <ActionButtons :actions="isMine && toneOf(shown.effective_status) !== 'bad' ? [editDescription(code)] : []">
           <VoucherButton :record="`asset/${code}`">{{ t('下载权属凭证', 'Ownership voucher') }}</VoucherButton>

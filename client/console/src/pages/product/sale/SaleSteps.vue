@@ -149,7 +149,7 @@ const beats = computed(() =>
       <a v-if="state.name === 'provided'" :href="link('product', way.code, { tab: 'dataset' })">{{
         t('查看数据页面', 'See the dataset’s page')
       }}</a>
-      <a v-if="state.name === 'entrusted'" :href="link('trace', way.code)">{{
+      <a v-if="state.name === 'entrusted'" :href="link('product', way.code, { tab: 'customers' })">{{
         t('查看衍生产品与收益', 'See its products and your income')
       }}</a>
       <p v-if="way.desensitising?.status === 'refused'">

@@ -2,17 +2,19 @@
 <script setup lang="ts">
 import { computed } from 'vue';
 import { link, LoadState, may, t, text, useLoad } from '../../../frame';
+import { figureText, incomeFrom, loadSums, paidRows } from '../../../shared/figures/sums';
 import ActionButtons from '../../../shared/forms/ActionButtons.vue';
 import ItemList from '../../../shared/lists/ItemList.vue';
 import { endEntrusting, entrustAgain } from '../../../shared/provision/entrusting';
 import { prepareAll } from '../../../shared/provision/moves';
 import type { Provision } from '../../../shared/provision/provision';
+import { myId } from '../../../shared/records/records';
 import ProductRow from '../ProductRow.vue';
-import { incomeText, loadParts } from './income';
 import TermsLine from './TermsLine.vue';
 
 const { datasets } = defineProps<{ datasets: Provision[] }>();
-const parts = useLoad(loadParts);
+const sums = useLoad(() => loadSums({ party: myId() }));
+const shares = computed(() => paidRows(sums.data, 'shares'));
 const codes = computed(() => datasets.map(({ asset }) => asset));
 const actions = computed(() => {
   const pending = datasets.filter(({ entrusting }) => entrusting?.status === 'pending');
@@ -24,16 +26,22 @@ const actions = computed(() => {
 </script>
 
 <template>
-  <LoadState v-if="datasets.length" :of="parts">
-    <div v-if="parts.data" class="stats" data-test="income">
-      <div class="stat">
-        <span>{{ t('下列数据累计实得', 'Received from these datasets') }}</span
-        ><strong>{{ incomeText(parts.data, codes, 'received') }}</strong>
+  <LoadState :of="sums">
+    <div v-if="datasets.length || shares.length" data-test="income">
+      <div class="stats">
+        <div class="stat">
+          <span>{{ t('累计分成', 'Your shares so far') }}</span> <strong>{{ figureText(shares, 'received') }}</strong>
+        </div>
+        <div class="stat">
+          <span>{{ t('待结算', 'Not yet settled') }}</span> <strong>{{ figureText(shares, 'expected') }}</strong>
+        </div>
+        <div v-if="shares.some((row) => Number(row.disputed))" class="stat">
+          <span>{{ t('争议中', 'In dispute') }}</span> <strong>{{ figureText(shares, 'disputed') }}</strong>
+        </div>
       </div>
-      <div class="stat">
-        <span>{{ t('待结算', 'Not yet settled') }}</span
-        ><strong>{{ incomeText(parts.data, codes, 'held') }}</strong>
-      </div>
+      <p class="desk-hint">
+        {{ t('他方经营贵方数据所付的全部分成，含已终止的授权。各项数据的收入见“我的产品”。', 'This is all that others’ sales have paid for your data, also where the entrusting has ended. My products shows each dataset’s income.') }}
+      </p>
     </div>
   </LoadState>
   <ActionButtons v-if="may('sell')" :actions="actions">
@@ -58,8 +66,8 @@ const actions = computed(() => {
         <TermsLine v-if="item.entrusting" :party="item.entrusting.platform" :terms="item.entrusting" />
       </ProductRow>
       <div class="row">
-        <strong v-if="parts.data" class="desk-price">{{ incomeText(parts.data, [item.asset], 'received') }}</strong>
-        <a :href="link('trace', item.asset)">{{ t('产品与收益明细', 'Products and income') }}</a>
+        <strong v-if="sums.data" class="desk-price">{{ figureText(incomeFrom(sums.data, item.asset), 'received') }}</strong>
+        <a :href="link('product', item.asset, { tab: 'customers' })">{{ t('产品与收益明细', 'Products and income') }}</a>
       </div>
     </ItemList>
   </div>
