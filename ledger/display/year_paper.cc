@@ -20,7 +20,9 @@ std::vector<std::string> turnover_sentences(const YearReport& report) {
     for (const books::Row& row : totals.rows) {
         const auto cell = [&](const char* name) { return cell_named(totals, row, name).text; };
         if (!cell("currency").empty()) {
-            lines.push_back(year_words(report, "turnover", {cell("currency"), cell("net"), cell("refunded"), cell("trades")}));
+            lines.push_back(
+                year_words(report, "turnover",
+                           {cell("currency"), cell("net"), cell("refunded"), cell("trades")}));
         }
     }
     return lines.empty() ? std::vector{year_words(report, "no_turnover")} : lines;
@@ -45,11 +47,13 @@ std::vector<std::string> year_conclusion(const YearReport& report) {
     tell_totals("provided", "targets/provided");
     tell_totals("complained", "complaints/sellers");
     tell_totals("alerted", "alerts/alerts");
-    if (const books::ReportSheet targets = year_table(report, "targets/targets"); !targets.rows.empty()) {
+    if (const books::ReportSheet targets = year_table(report, "targets/targets");
+        !targets.rows.empty()) {
         const auto met = std::ranges::count_if(targets.rows, [&](const books::Row& row) {
             return cell_named(targets, row, "met").text == (report.chinese ? "是" : "yes");
         });
-        lines.push_back(year_words(report, "met", {std::to_string(met), std::to_string(targets.rows.size())}));
+        lines.push_back(
+            year_words(report, "met", {std::to_string(met), std::to_string(targets.rows.size())}));
     }
     lines.push_back(year_words(report, "running", {time_text(report.time, Zone())}));
     return lines;
@@ -71,12 +75,14 @@ std::vector<std::string> year_gaps(const YearReport& report) {
     for (const books::Row& row : scope.rows) {
         notes.push_back(cell_named(scope, row, "note").text);
     }
-    if (year_has(report, "disclosure/disclosures") && sheet_named(report.sheets, "disclosure/disclosures").rows.empty()) {
+    if (year_has(report, "disclosure/disclosures") &&
+        sheet_named(report.sheets, "disclosure/disclosures").rows.empty()) {
         notes.push_back(year_words(report, "undisclosed"));
     }
     for (const auto& [name, refusal] : report.left_out) {
         const char* lack = refusal == Code::kHistoryPruned ? "pruned" : "unknown";
-        notes.push_back(year_words(report, refusal == Code::kForbidden ? "hidden" : lack, {year_words(report, name)}));
+        notes.push_back(year_words(report, refusal == Code::kForbidden ? "hidden" : lack,
+                                   {year_words(report, name)}));
     }
     return notes;
 }
@@ -92,7 +98,8 @@ std::string year_paper(const YearReport& report) {
                 .conclusion = year_conclusion(report),
                 .checks = {word("repeat"), word("compare")},
                 .facts = {{word("command"), year_words(report, "line", {report.year, height})},
-                          {word("block"), year_words(report, "brackets", {height, time_text(report.time, Zone())})},
+                          {word("block"), year_words(report, "brackets",
+                                                     {height, time_text(report.time, Zone())})},
                           {word("root"), report.state_root}}};
     for (const char* section : {"trade", "public", "oversight", "policy"}) {
         const std::string tables = year_section(report, section);

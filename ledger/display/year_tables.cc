@@ -65,7 +65,8 @@ void put_in_words(const YearReport& report, ReportSheet& sheet) {
     std::map<std::string, std::string> sectors;
     const ReportSheet catalogue = sheet_named(report.sheets, "catalogue/sectors");
     for (const books::Row& row : catalogue.rows) {
-        sectors[cell_named(catalogue, row, "sector").text] = cell_named(catalogue, row, "name").text;
+        sectors[cell_named(catalogue, row, "sector").text] =
+            cell_named(catalogue, row, "name").text;
     }
     for (books::Row& row : sheet.rows) {
         for (std::size_t at = 0; at < row.cells.size(); ++at) {
@@ -131,9 +132,11 @@ std::vector<std::string> bars_of(const ReportSheet& sheet) {
     std::vector<std::string> bars;
     for (const books::Row& row : sheet.rows) {
         std::string& svg = bars.emplace_back("<svg aria-hidden=true>");
-        for (const auto& [column, colour] : {std::pair("value", "#c3d3e6"), std::pair("net", "#1f4e86")}) {
+        for (const auto& [column, colour] :
+             {std::pair("value", "#c3d3e6"), std::pair("net", "#1f4e86")}) {
             const double share = longest > 0 ? bar_length(sheet, row, column) / longest : 0;
-            svg.append("<rect height=100% width=").append(std::to_string(std::max(0.0, 100 * share)));
+            svg.append("<rect height=100% width=")
+                .append(std::to_string(std::max(0.0, 100 * share)));
             svg.append("% fill=").append(colour).append(" />");
         }
         svg += "</svg>";
@@ -146,7 +149,8 @@ std::string year_charts(const YearReport& report, const WordRow& layout) {
     std::string html;
     for (const books::Row& total : totals.rows) {
         const std::string currency = cell_named(totals, total, "currency").text;
-        ReportSheet sheet = laid_out(report, layout, in_currency(sheet_named(report.sheets, layout[kTable]), currency));
+        ReportSheet sheet = laid_out(
+            report, layout, in_currency(sheet_named(report.sheets, layout[kTable]), currency));
         drop_zero_rows(sheet);
         if (currency.empty() || sheet.rows.empty()) {
             continue;
@@ -177,19 +181,23 @@ std::string year_words(const YearReport& report, std::string_view name,
     std::string text;
     std::string_view rest = (*row)[report.chinese ? 2 : 1];
     for (auto at = rest.find('{'); at != std::string_view::npos; at = rest.find('{')) {
-        text.append(rest.substr(0, at)).append(values.at(static_cast<std::size_t>(rest[at + 1] - '0')));
+        text.append(rest.substr(0, at))
+            .append(values.at(static_cast<std::size_t>(rest[at + 1] - '0')));
         rest.remove_prefix(rest.find('}') + 1);
     }
     return text.append(rest);
 }
 
 ReportSheet year_table(const YearReport& report, std::string_view name) {
-    const auto layout = std::ranges::find_if(year_layouts(), [&](const WordRow& one) { return one[kTable] == name; });
+    const auto layout = std::ranges::find_if(
+        year_layouts(), [&](const WordRow& one) { return one[kTable] == name; });
     SANQUAN_ASSERT(layout != year_layouts().end());
     ReportSheet sheet = sheet_named(report.sheets, name);
     sheet = laid_out(report, *layout, name == "alerts/alerts" ? alerts_by_rule(sheet) : sheet);
     if (name == "targets/targets") {  // other tables have the figures without a target
-        std::erase_if(sheet.rows, [&](const books::Row& row) { return cell_named(sheet, row, "target").text.empty(); });
+        std::erase_if(sheet.rows, [&](const books::Row& row) {
+            return cell_named(sheet, row, "target").text.empty();
+        });
     }
     drop_zero_rows(sheet);
     put_in_words(report, sheet);
@@ -198,8 +206,10 @@ ReportSheet year_table(const YearReport& report, std::string_view name) {
         add_total_of_counts(sheet, report.chinese);
     }
     if (rows > kPrintedRowsMax) {
-        sheet.rows.erase(sheet.rows.begin() + kPrintedRowsMax, sheet.rows.begin() + static_cast<std::ptrdiff_t>(rows));
-        sheet.title = year_words(report, "cut", {sheet.title, std::to_string(kPrintedRowsMax), std::to_string(rows)});
+        sheet.rows.erase(sheet.rows.begin() + kPrintedRowsMax,
+                         sheet.rows.begin() + static_cast<std::ptrdiff_t>(rows));
+        sheet.title = year_words(
+            report, "cut", {sheet.title, std::to_string(kPrintedRowsMax), std::to_string(rows)});
     }
     return sheet;
 }
@@ -208,7 +218,8 @@ std::string year_section(const YearReport& report, std::string_view section) {
     std::string html;
     for (const WordRow& layout : year_layouts()) {
         if (layout[kSection] == section) {
-            html += layout[kForm] == "chart" ? year_charts(report, layout) : paper_table(year_table(report, layout[kTable]));
+            html += layout[kForm] == "chart" ? year_charts(report, layout)
+                                             : paper_table(year_table(report, layout[kTable]));
         }
     }
     return html;

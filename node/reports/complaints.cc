@@ -42,7 +42,8 @@ Result<Tables> complaints_by_seller(const Source& source, const Options& options
                 ++open;
             }
         }
-        sellers.rows.push_back({seller, orders.size(), open, refunded, orders.size() - open - refunded});
+        sellers.rows.push_back(
+            {seller, orders.size(), open, refunded, orders.size() - open - refunded});
     }
     std::ranges::stable_sort(sellers.rows, std::greater<>(), [&](const std::vector<Cell>& row) {
         return orders_of[row.front().text].size();

@@ -14,8 +14,8 @@ GROWTH_MAX, RECORDS_BESIDES = 2, 100
 
 # These may grow as the ledger does, and no faster.
 TOTALS = (
-    r"\w+ /v1/reports/(catalogue|targets|scorecard|disclosure)$",  # They count all assets or listings.
-    r"(exchange|regulator) /v1/(reports/market-(day|trend)$|books/(month|invoices)\?)",  # They add up a period.
+    r"\w+ /v1/reports/(catalogue|targets|scorecard|disclosure|year)$",  # They count all assets or listings.
+    r"(exchange|regulator) /v1/(reports/(market-day|market-trend|complaints)$|books/(month|invoices)\?)",  # They add up a period.
     r"regulator /v1/reports/money$",  # It adds up the open orders.
     r"\w+ /v1/reports/due$",  # It reads all open tasks, and shows those that the reader may see.
     r"\w+ /v1/assets/\w+/customers\?",  # It reads the licences of this asset's holders.

@@ -107,7 +107,8 @@ std::string make_month_page(const Context& context, const MonthPage& page) {
     return html + "</html>\n";
 }
 
-Status write_page_and_workbook(const std::string& page, const std::vector<books::ReportSheet>& sheets,
+Status write_page_and_workbook(const std::string& page,
+                               const std::vector<books::ReportSheet>& sheets,
                                const std::filesystem::path& stem) {
     const Wait wait("writing the workbook", "正在写入工作簿");
     SANQUAN_TRY_ASSIGN(const Bytes workbook, books::make_workbook(sheets));

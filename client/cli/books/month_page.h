@@ -21,7 +21,8 @@ struct MonthPage {
 std::string make_month_page(const Context& context, const MonthPage& page);
 
 // Writes STEM.html and STEM.xlsx; kIo, kTooLong.
-Status write_page_and_workbook(const std::string& page, const std::vector<books::ReportSheet>& sheets,
+Status write_page_and_workbook(const std::string& page,
+                               const std::vector<books::ReportSheet>& sheets,
                                const std::filesystem::path& stem);
 
 }  // namespace sanquan::cli

@@ -9,12 +9,12 @@
 #include "client/cli/books/month_page.h"
 #include "client/cli/desk/table_query.h"
 #include "client/import/trades/cell_words.h"
+#include "client/support/aliases.h"
+#include "client/support/pages.h"
 #include "client/support/reader.h"
 #include "client/support/visible.h"
 #include "ledger/base/number.h"
 #include "ledger/display/year_paper.h"
-#include "client/support/aliases.h"
-#include "client/support/pages.h"
 
 namespace sanquan::cli {
 namespace {
@@ -79,9 +79,12 @@ void add_year_sheets(const Context& context, const api::Tables& answer, YearRepo
     }
 }
 
-Result<std::string> year_issuer(Context& context, client::LedgerClient& ledger, const std::string& as) {
+Result<std::string> year_issuer(Context& context, client::LedgerClient& ledger,
+                                const std::string& as) {
     SANQUAN_TRY_ASSIGN(const std::string id, organisation_named(context, as));
-    SANQUAN_TRY_ASSIGN(const auto found, api::Organisation::read(get_page(ledger, "/v1/organisations/" + client::percent_encode(id))));
+    SANQUAN_TRY_ASSIGN(const auto found,
+                       api::Organisation::read(
+                           get_page(ledger, "/v1/organisations/" + client::percent_encode(id))));
     const auto name = found.organisation().name();
     return (context.chinese && !name.zh().empty()) || name.en().empty() ? name.zh() : name.en();
 }
@@ -123,8 +126,8 @@ Result<api::Tables> load_year(Context& context, const YearFlags& flags, YearRepo
     }
     add_year_sheets(context, books::join_pages(trends), page);
     add_year_sheets(context, market, page);
-    for (const char* report : {"targets", "disclosure", "complaints", "catalogue", "platforms", "plan",
-                               "scorecard", "money", "alerts"}) {
+    for (const char* report : {"targets", "disclosure", "complaints", "catalogue", "platforms",
+                               "plan", "scorecard", "money", "alerts"}) {
         auto loaded = load(report, {});
         if (!loaded && year_does_without(loaded.error().code)) {
             page.left_out[report] = loaded.error().code;
@@ -137,9 +140,11 @@ Result<api::Tables> load_year(Context& context, const YearFlags& flags, YearRepo
 }
 
 // A sheet, so that the workbook says what it rests on and leaves out, as the page does.
-books::ReportSheet year_notes(const Context& context, const YearReport& page, std::vector<std::string> notes) {
+books::ReportSheet year_notes(const Context& context, const YearReport& page,
+                              std::vector<std::string> notes) {
     notes.push_back(year_definitions(page));
-    notes.push_back(context.say("One node computed these figures. State root: {0}", "以上数据由单个节点计算。状态根：{0}", page.state_root));
+    notes.push_back(context.say("One node computed these figures. State root: {0}",
+                                "以上数据由单个节点计算。状态根：{0}", page.state_root));
     books::ReportSheet sheet{
         "year/notes", context.say("Notes", "编制说明"), {{"note", context.say("Note", "说明")}}};
     for (const std::string& note : notes) {
@@ -151,13 +156,14 @@ books::ReportSheet year_notes(const Context& context, const YearReport& page, st
 Status save_year(Context& context, YearFlags flags) {
     context.zone = Zone();  // the policy's year is China's
     SANQUAN_TRY_ASSIGN(flags.year, year_named(context, flags.year));
-    YearReport page{.year = flags.year, .chinese = context.chinese, .issued = context.ledger_time()};
+    YearReport page{
+        .year = flags.year, .chinese = context.chinese, .issued = context.ledger_time()};
     SANQUAN_TRY_ASSIGN(const auto market, load_year(context, flags, page));
     const std::string html = year_paper(page);
     std::vector<std::string> notes = year_gaps(page);
     notes.push_back(context.say("Blocks {0} to {1}, as of {2}.", "区块 {0} 至 {1}，截至 {2}。",
-                                     market.from_height(), market.height(),
-                                     time_text({market.time_ms()}, Zone())));
+                                market.from_height(), market.height(),
+                                time_text({market.time_ms()}, Zone())));
     std::ranges::stable_partition(page.sheets, [](const books::ReportSheet& sheet) {
         return imports::is_one_of(sheet.name, "market-day/totals|targets/targets|targets/provided");
     });
@@ -200,7 +206,8 @@ void add_year_command(Subcommand& reports, Context& context) {
          "2026 或 去年（默认为本年至今）"},
         {"-o,--out", &flags->folder, "Folder for the two files (default: this one)",
          "保存两个文件的目录（默认为当前目录）"},
-        {"--at", &flags->at, "End at this height or time, to repeat an earlier report", "截至该高度或时间，用于复核已出具的报告"},
+        {"--at", &flags->at, "End at this height or time, to repeat an earlier report",
+         "截至该高度或时间，用于复核已出具的报告"},
         {"--as", &flags->as, "Ask as this organisation", "以该机构的身份查询"},
     });
     on_call(command, context, [&context, flags] { return save_year(context, *flags); });

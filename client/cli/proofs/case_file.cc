@@ -269,13 +269,16 @@ Result<std::string> make_case_page(Context& context, const CaseContent& content,
     SANQUAN_TRY_ASSIGN(const auto signer, check(content.signer));
     auto sheets = books::make_sheets(content.answer, context, context.zone);
     std::erase_if(sheets, [](const auto& sheet) {
-        return sheet.name != "journal" && sheet.name != "movements" && sheet.name != "deals" && sheet.name != "totals";
+        return sheet.name != "journal" && sheet.name != "movements" && sheet.name != "deals" &&
+               sheet.name != "totals";
     });
     SANQUAN_TRY_ASSIGN(const Bytes workbook, books::make_workbook(sheets));
-    SANQUAN_TRY_ASSIGN(const auto office, decode<wire::OrganisationRecord>(signer.value, kVoucherBytesMax));
+    SANQUAN_TRY_ASSIGN(const auto office,
+                       decode<wire::OrganisationRecord>(signer.value, kVoucherBytesMax));
     const wire::Text& name = office.name();
     Paper paper = case_paper(context, content.answer, is_trade);
-    paper.issuer = (context.chinese && !name.zh().empty()) || name.en().empty() ? name.zh() : name.en();
+    paper.issuer =
+        (context.chinese && !name.zh().empty()) || name.en().empty() ? name.zh() : name.en();
     paper.date = date_text(context.ledger_time(), context.zone);
     paper.body += html_element("p", case_limits(context));
     paper.body += fmt::format(
@@ -285,8 +288,8 @@ Result<std::string> make_case_page(Context& context, const CaseContent& content,
         context.say("Save the rows, with all columns, as a workbook",
                     "下载含全部栏目的流水工作簿"));
     std::string page = voucher_paper(context, paper, signer) +
-            case_part("tables", boost::json::serialize(content.answer.json())) +
-            case_part("signer", content.signer);
+                       case_part("tables", boost::json::serialize(content.answer.json())) +
+                       case_part("signer", content.signer);
     for (const Bytes& voucher : content.receipts) {
         page += case_part("receipt", voucher);
     }

@@ -2,7 +2,7 @@
 // Method: two companies sell one dataset back and forth on a real ledger; Chromium plays the auditor and the authority.
 import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
-import { readFile } from 'node:fs/promises';
+import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { after, before, test } from 'node:test';
 import { openDesk } from './clerk.mjs';
@@ -135,10 +135,14 @@ test('a case begins without an alert, and its file verifies until somebody chang
   const verified = cli('verify', path).case;
   assert.equal(verified.proven_trades, 2);
   cli('case', 'save', verified.id, '-o', path, '--reasons', await (await reasons).path(), '--as', 'X-REGULATOR');
-  for (const one of [file, await readFile(path, 'utf8')]) assert.match(one, /opened it: A tip from a bank/);
+  for (const one of [file, await readFile(path, 'utf8')]) {
+    assert.match(one, /Issued by.*Conclusion.*opened it: A tip from a bank.*class=total.*How to verify/s);
+    assert(!one.includes(asset), 'the paper names the data by its title');
+  }
+  if (process.env.SANQUAN_SHOTS) await writeFile(join(process.env.SANQUAN_SHOTS, 'case.html'), file);
 
   await visit(regulator, '#/verify');
-  const row = /<tr><td>.*?<\/tr>/;
+  const row = /<tr><td.*?<\/tr>/;
   for (const [name, content, verdict] of [
     ['changed-row', file.replace('80,000.00', '8,000.00'), /Not verified/],
     ['added-row', file.replace(row, '$&$&'), /Not verified/],

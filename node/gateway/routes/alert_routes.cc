@@ -4,10 +4,10 @@
 
 #include "node/gateway/routes/alert_case_routes.h"
 #include "node/gateway/routes/routes.h"
+#include "node/gateway/routes/year_routes.h"
 #include "node/gateway/views/alert_access.h"
 #include "node/gateway/views/listing.h"
 #include "node/gateway/views/table_answer.h"
-#include "node/gateway/routes/year_route.h"
 
 namespace sanquan::node {
 namespace {
@@ -186,7 +186,8 @@ Result<Answer> alert_feed(const LedgerService& ledger, AlertIndex& index, const 
 
 }  // namespace
 
-Result<Sheet> load_alert_rules(const RouteContext& context, const Call& call, const Viewer& viewer) {
+Result<Sheet> load_alert_rules(const RouteContext& context, const Call& call,
+                               const Viewer& viewer) {
     AlertIndex& index = context.indexes->alerts();
     SANQUAN_TRY_ASSIGN(const AlertQuery query, read_alert_query(context.ledger, call, viewer));
     SANQUAN_TRY_ASSIGN(const Period period, period_of(context.ledger, call));
@@ -195,7 +196,8 @@ Result<Sheet> load_alert_rules(const RouteContext& context, const Call& call, co
     for (AlertPage page; page.next.place.height <= period.to.height;) {
         SANQUAN_TRY_ASSIGN(page, load_alert_page(index, call, query, period, page.next));
         const journal::Table found = alerts::alert_table(page.found);
-        const auto rule = std::ranges::find(found.columns, "rule", &journal::Column::name) - found.columns.begin();
+        const auto rule = std::ranges::find(found.columns, "rule", &journal::Column::name) -
+                          found.columns.begin();
         for (const auto& row : found.rows) {
             rules.rows.emplace_back().push_back(row[static_cast<std::size_t>(rule)]);
         }

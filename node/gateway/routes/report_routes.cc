@@ -6,6 +6,7 @@
 #include "ledger/model/state_keys.h"
 #include "ledger/state/read_cache.h"
 #include "node/gateway/routes/routes.h"
+#include "node/gateway/routes/year_routes.h"
 #include "node/gateway/views/listing.h"
 #include "node/gateway/views/reader_rows.h"
 #include "node/gateway/views/report_source.h"
@@ -15,7 +16,6 @@
 #include "node/reports/reports.h"
 #include "node/reports/subjects/open_orders.h"
 #include "node/reports/subjects/selection.h"
-#include "node/gateway/routes/year_route.h"
 
 namespace sanquan::node {
 namespace {
@@ -100,7 +100,8 @@ Result<journal::Tables> make_tables(Report report, const reports::Source& whole,
     return report(source, options);
 }
 
-Result<Answer> show_report(const RouteContext& context, const Call& call, const Viewer& viewer, Report report) {
+Result<Answer> show_report(const RouteContext& context, const Call& call, const Viewer& viewer,
+                           Report report) {
     double work = 0;
     SANQUAN_TRY_ASSIGN(const Sheet sheet, load_report(context, call, viewer, report, work));
     Answer answer = table_answer(call, *context.ledger.state().view, sheet);
@@ -111,7 +112,7 @@ Result<Answer> show_report(const RouteContext& context, const Call& call, const 
 }  // namespace
 
 Result<Sheet> load_report(const RouteContext& context, const Call& call, const Viewer& viewer,
-                           Report report, double& work) {
+                          Report report, double& work) {
     const LedgerService& ledger = context.ledger;
     SANQUAN_TRY_ASSIGN(Period period, period_of(ledger, call));
     const bool has_end = call.parameter("at") || call.parameter("to") || call.parameter("day");

@@ -19,6 +19,7 @@
 #include "node/index/subjects.h"
 #include "node/reports/deals/deal_tables.h"
 #include "node/reports/deals/sum_tables.h"
+#include "node/reports/figures.h"
 #include "node/reports/journal/row_table.h"
 
 namespace sanquan::node {
@@ -293,6 +294,28 @@ Result<journal::Tables> load_deal_tables(const reports::Source& source, const de
                                            : deals::parts_table(found)};
 }
 
+// A case file cannot look up titles later. A refused operation may name any asset, so it reveals no title.
+journal::Table cited_titles(const ReadView& state, const journal::Table& cited) {
+    const auto column = [&](const char* name) {
+        return static_cast<std::size_t>(
+            std::ranges::find(cited.columns, name, &journal::Column::name) - cited.columns.begin());
+    };
+    std::set<std::string> assets;
+    for (const auto& cells : cited.rows) {
+        if (cells[column("code")].text == "OK") {
+            assets.insert(cells[column("asset")].text);
+        }
+    }
+    assets.erase("");
+    journal::Table titles{"titles", "数据名称", {{"asset", "资产"}, {"title", "名称"}}};
+    for (const std::string& asset : assets) {
+        if (const auto entry = contracts::load<wire::DatasetRecord>(state, keys::dataset(asset))) {
+            titles.rows.push_back({asset, reports::text_cell(entry->dataset().title())});
+        }
+    }
+    return titles;
+}
+
 }  // namespace
 
 Result<Sheet> load_deals_page(const LedgerService& ledger, const HistoryIndex& index,
@@ -355,7 +378,9 @@ Result<journal::Tables> load_cited_deals(const LedgerService& ledger, const Hist
         return journal::Tables();
     }
     SANQUAN_TRY(found);
-    return deals::case_deal_tables(state, *found);
+    journal::Tables tables = deals::case_deal_tables(state, *found);
+    tables.push_back(cited_titles(state, cited));
+    return tables;
 }
 
 Result<Sheet> load_journal_page(const LedgerService& ledger, const HistoryIndex& index,

@@ -26,7 +26,9 @@ TEST_CASE("year paper: a long table drops zeros, is cut, and totals all rows", "
     const std::string page = year_paper(report);
     CHECK(page.find("Blameless") == std::string::npos);
     std::size_t at = 0;
-    for (const char* next : {"Audit Office", "Conclusion", "with a complaint: 100;", "first 40 of 50", "&#60;b&#62;&#34;\\u{a}", "Total", "How to verify"}) {
+    for (const char* next :
+         {"Audit Office", "Conclusion", "with a complaint: 100;", "first 40 of 50",
+          "&#60;b&#62;&#34;\\u{a}", "Total", "How to verify"}) {
         INFO(next);
         at = page.find(next, at);
         REQUIRE(at != std::string::npos);
@@ -34,7 +36,8 @@ TEST_CASE("year paper: a long table drops zeros, is cut, and totals all rows", "
 }
 
 TEST_CASE("year paper: hidden alerts are not counted as none", "[display]") {
-    const std::string page = year_paper({.year = "2026", .left_out = {{"alerts", Code::kForbidden}}});
+    const std::string page =
+        year_paper({.year = "2026", .left_out = {{"alerts", Code::kForbidden}}});
     CHECK(page.find("Alerts raised") == std::string::npos);
     CHECK(page.find("“alerts” is hidden") != std::string::npos);
 }

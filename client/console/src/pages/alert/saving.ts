@@ -1,6 +1,6 @@
 // Saves a case as one file, which the reader signs on the ledger. docs/reference/cases.md has the format.
-import { type Book, contentHash, verifyTrade, verifyVoucher } from '@sanquan/client';
-import { download, get, me, Problem, status, t, transact } from '../../frame';
+import { type Book, contentHash, type decoded, verifyTrade, verifyVoucher } from '@sanquan/client';
+import { download, get, isoDay, ledgerTime, me, Problem, status, t, text, transact } from '../../frame';
 import { CASES_PATH } from '../../shared/alerts/cases';
 import { sheetsOf } from '../../shared/books/sheets';
 import { workbookOf } from '../../shared/books/workbook';
@@ -16,17 +16,14 @@ import {
   verifyCase,
   verifyRows,
 } from '../../shared/vouchers/case-file';
-import { caseAccount, caseLimits, citedHeadings, citedLines } from '../../shared/vouchers/case-words';
-import { checking, coverPage, element } from '../../shared/vouchers/cover';
+import { paperPage } from '../../shared/vouchers/paper';
 import { chain, prove } from '../../shared/vouchers/prove';
+import { casePaper } from './case-paper';
 import { withReasons } from './reasons';
 
-const STYLE = `<style>@page { size: A4 landscape } body { max-width: 70rem }
-table { width: 100%; border-collapse: collapse; font-size: 12px }
-th, td { border: 1px solid #dce2ea; padding: 3px 5px; text-align: left }</style>`;
+const SAVED_SHEETS = ['journal', 'movements', 'deals', 'totals'];
 
-const utf8 = (text: string) => new TextEncoder().encode(text);
-const line = (tag: string, cells: string[]) => `<tr>${cells.map((cell) => element(tag, cell)).join('')}</tr>`;
+const utf8 = (words: string) => new TextEncoder().encode(words);
 
 async function proofsOf(answer: CaseAnswer): Promise<string> {
   const parts = new Map<string, string>();
@@ -51,21 +48,14 @@ async function pageOf(answer: CaseAnswer & Book): Promise<string> {
     casePart('tables', utf8(JSON.stringify(answer))) + casePart('signer', signer) + (await proofsOf(answer));
   if (parts.length > 0.9 * CASE_BYTES_MAX)
     throw new Error(t('案卷过大，请拆分为多个案件。', 'The file would be too large. Open cases with fewer rows.'));
-  const workbook = await workbookOf(sheetsOf(answer).filter(({ name }) => name === 'journal' || name === 'movements'));
+  const workbook = await workbookOf(sheetsOf(answer).filter(({ name }) => SAVED_SHEETS.includes(name)));
   const address = `data:application/octet-stream;base64,${base64(new Uint8Array(await workbook.arrayBuffer()))}`;
   const label = t('下载含全部栏目的流水工作簿', 'Save the rows, with all columns, as a workbook');
-  const rows = citedLines(verifyRows(parts, chain())).map((cells) => line('td', cells));
-  const body = [
-    STYLE,
-    ...caseAccount(answer).map((sentence) => element('p', sentence)),
-    `<p><a download="case.xlsx" href="${address}">${label}</a></p>`,
-    `<table>${line('th', citedHeadings())}${rows.join('\n')}</table>`,
-    element('p', caseLimits()),
-    `<aside>${checking().join('\n')}</aside>`,
-    parts,
-  ];
-  const isDemo = verifyVoucher(signer, chain()).profile === 'demo';
-  return coverPage({ title: t('案卷', 'Case file'), body, vouchers: [], isDemo });
+  const paper = casePaper(verifyRows(parts, chain()));
+  paper.body.push(`<p><a download="case.xlsx" href="${address}">${label}</a></p>`);
+  const proof = verifyVoucher(signer, chain());
+  const issuer = text((proof.fact.value as decoded.OrganisationRecord).name);
+  return paperPage({ ...paper, issuer, date: isoDay(ledgerTime()), proof, chain: chain() }) + parts;
 }
 
 export async function saveCase(id: string): Promise<void> {

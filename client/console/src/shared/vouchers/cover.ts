@@ -35,7 +35,7 @@ export const originRows = (network: string, chain: string) => [
   row({ label: t('所称创世摘要', 'Claimed genesis digest'), id: chain }),
 ];
 
-export const checking = () => [
+const checking = () => [
   element('h3', t('本页未经验证，不能单独作为证明。', 'This page proves nothing until you check it.')),
   element(
     'p',

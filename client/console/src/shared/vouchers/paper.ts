@@ -38,7 +38,9 @@ export function paperTable(title: string, headings: string[], rows: string[][], 
   const isFigure = headings.map((_, at) => rows.every((row) => !row[at] || FIGURE.test(row[at])));
   const cells = (tag: string, row: string[]) =>
     shown
-      .map((at) => `<${tag} class="${isFigure[at] ? 'figure' : classOf(row[at])}">${escaped(visible(row[at]))}</${tag}>`)
+      .map(
+        (at) => `<${tag} class="${isFigure[at] ? 'figure' : classOf(row[at])}">${escaped(visible(row[at]))}</${tag}>`,
+      )
       .join('');
   const lines = rows.map((row, at) => `<tr${at < rows.length - totals ? '' : ' class=total'}>${cells('td', row)}</tr>`);
   return `${element('h3', title)}<div class=rows><table><thead><tr>${cells('th', headings)}</tr></thead>${lines.join('\n')}</table></div>`;

@@ -1,4 +1,4 @@
-#include "node/gateway/routes/year_route.h"
+#include "node/gateway/routes/year_routes.h"
 
 #include <algorithm>
 #include <array>
@@ -21,9 +21,15 @@
 namespace sanquan::node {
 namespace {
 
-constexpr auto kYearParts = std::to_array<std::pair<const char*, Report>>({{"targets", reports::targets},
-    {"disclosure", reports::disclosure}, {"complaints", reports::complaints_by_seller}, {"catalogue", reports::catalogue},
-    {"platforms", reports::platforms}, {"plan", reports::plan}, {"scorecard", reports::scorecard}, {"money", reports::money}});
+constexpr auto kYearParts =
+    std::to_array<std::pair<const char*, Report>>({{"targets", reports::targets},
+                                                   {"disclosure", reports::disclosure},
+                                                   {"complaints", reports::complaints_by_seller},
+                                                   {"catalogue", reports::catalogue},
+                                                   {"platforms", reports::platforms},
+                                                   {"plan", reports::plan},
+                                                   {"scorecard", reports::scorecard},
+                                                   {"money", reports::money}});
 
 // Adds a report's tables to the year's, with names and decimal money.
 class YearSheets {
@@ -33,7 +39,8 @@ class YearSheets {
     Status add(const std::string& report, const Result<Sheet>& loaded) {
         if (!loaded) {
             year_.left_out[report] = loaded.error().code;
-            return year_does_without(loaded.error().code) ? Status() : tl::unexpected(loaded.error());
+            return year_does_without(loaded.error().code) ? Status()
+                                                          : tl::unexpected(loaded.error());
         }
         for (const journal::Table& table : loaded->tables) {
             add_table(report + '/' + table.name, table);
@@ -42,7 +49,8 @@ class YearSheets {
     }
 
     [[nodiscard]] std::string name_of(const std::string& id) const {
-        const auto party = contracts::load<wire::OrganisationRecord>(state_, keys::organisation(id));
+        const auto party =
+            contracts::load<wire::OrganisationRecord>(state_, keys::organisation(id));
         return party ? text_of(reports::text_cell(party->name())) : id;
     }
 
@@ -51,7 +59,8 @@ class YearSheets {
         return year_.chinese && !cell.zh.empty() ? cell.zh : cell.text;
     }
 
-    [[nodiscard]] books::Cell cell_of(const journal::Cell& cell, journal::Type type, const std::string& currency) const {
+    [[nodiscard]] books::Cell cell_of(const journal::Cell& cell, journal::Type type,
+                                      const std::string& currency) const {
         if (cell.is_hidden) {
             return {year_.chinese ? "（无权查看）" : "(hidden)"};
         }
@@ -59,11 +68,14 @@ class YearSheets {
             return {};
         }
         if (type == journal::Type::kMoney) {
-            const auto known = contracts::load<wire::CurrencyRecord>(state_, keys::currency(currency));
-            return {numerals::decimal(cell.text, known ? known->exponent() : 0), books::CellKind::kMoney};
+            const auto known =
+                contracts::load<wire::CurrencyRecord>(state_, keys::currency(currency));
+            return {numerals::decimal(cell.text, known ? known->exponent() : 0),
+                    books::CellKind::kMoney};
         }
         if (type == journal::Type::kTime) {
-            return {clamped_clock_text({parse_whole<std::uint64_t>(cell.text).value_or(0)}, Zone()), books::CellKind::kTime};
+            return {clamped_clock_text({parse_whole<std::uint64_t>(cell.text).value_or(0)}, Zone()),
+                    books::CellKind::kTime};
         }
         return {type == journal::Type::kParty ? name_of(cell.text) : text_of(cell),
                 type == journal::Type::kNumber ? books::CellKind::kNumber : books::CellKind::kText};
@@ -78,11 +90,14 @@ class YearSheets {
                 sheet->columns.push_back({column.name, ""});
             }
         }
-        const auto currency = static_cast<std::size_t>(std::ranges::find(table.columns, "currency", &journal::Column::name) - table.columns.begin());
+        const auto currency = static_cast<std::size_t>(
+            std::ranges::find(table.columns, "currency", &journal::Column::name) -
+            table.columns.begin());
         for (const auto& row : table.rows) {
             books::Row& made = sheet->rows.emplace_back();
             for (std::size_t at = 0; at < row.size(); ++at) {
-                made.cells.push_back(cell_of(row[at], table.columns[at].type, currency < row.size() ? row[currency].text : ""));
+                made.cells.push_back(cell_of(row[at], table.columns[at].type,
+                                             currency < row.size() ? row[currency].text : ""));
             }
         }
     }
@@ -93,19 +108,26 @@ class YearSheets {
 
 Result<Answer> show_year(const RouteContext& context, Call call, const Viewer& viewer) {
     const StateSnapshot now = context.ledger.state();
-    const std::string lang = call.parameter("lang").value_or(call.language == Language::kChinese ? "zh" : "en");
-    YearReport year{.year = call.parameter("year").value_or(date_text(now.time, Zone()).substr(0, 4)),
-                    .chinese = lang == "zh",
-                    .issued = std::max(now.time, call.received)};
+    const std::string lang =
+        call.parameter("lang").value_or(call.language == Language::kChinese ? "zh" : "en");
+    YearReport year{
+        .year = call.parameter("year").value_or(date_text(now.time, Zone()).substr(0, 4)),
+        .chinese = lang == "zh",
+        .issued = std::max(now.time, call.received)};
     if (!parse_rfc3339(year.year + "-01-01T00:00:00Z") || (!year.chinese && lang != "en")) {
         return fail(Code::kBadRequest, "year must have four digits, and lang must be en or zh");
     }
-    call.query.insert({{"from", year.year + "-01-01"}, {"to", year.year + "-12-31"}, {"top", "20"}, {"step", "month"}});
+    call.query.insert({{"from", year.year + "-01-01"},
+                       {"to", year.year + "-12-31"},
+                       {"top", "20"},
+                       {"step", "month"}});
     for (const char* later : {"net", "obtainable", "custody", "deals"}) {
         call.query[later] = "true";
     }
     Answer answer;
-    const auto load = [&](Report report) { return load_report(context, call, viewer, report, answer.work); };
+    const auto load = [&](Report report) {
+        return load_report(context, call, viewer, report, answer.work);
+    };
     SANQUAN_TRY_ASSIGN(const Sheet market, load(reports::market_day));
     const BlockStamp& last = market.period.to;
     if (market.period.from > last.height) {
@@ -130,15 +152,21 @@ Result<Answer> show_year(const RouteContext& context, Call call, const Viewer& v
             SANQUAN_TRY(sheets.add("market-trend", load(reports::market_trend)));
         }
     }
-    answer.body = boost::json::serialize(boost::json::object{{"height", call.query["to"]}, {"page", year_paper(year)}});
+    answer.body = boost::json::serialize(
+        boost::json::object{{"height", call.query["to"]}, {"page", year_paper(year)}});
     return answer;
 }
 
 }  // namespace
 
 void add_year_route(Router& router, const RouteContextPtr& context) {
-    const auto show = [context](const Call& call, const Viewer& viewer) { return show_year(*context, call, viewer); };
-    router.add({"GET", "/v1/reports/year", {"year", "at", "lang"}, member_list(router, context, show, Reach::kWholeState)});
+    const auto show = [context](const Call& call, const Viewer& viewer) {
+        return show_year(*context, call, viewer);
+    };
+    router.add({"GET",
+                "/v1/reports/year",
+                {"year", "at", "lang"},
+                member_list(router, context, show, Reach::kWholeState)});
 }
 
 }  // namespace sanquan::node
