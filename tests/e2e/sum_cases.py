@@ -231,7 +231,8 @@ def check_buyers_mirror(market: BookedMarket, server: Postgres) -> None:
     buyer = next(entry.buyer for entry in market.entries() if entry.refunded)
     server.run("CREATE DATABASE buyer")
     market.play.cli("mirror", "--once", "--postgres", server.uri("buyer"), "--as", buyer)
-    same("a buyer's mirror", server.rows("TABLE sanquan.deals", database="buyer"), added(one for one in market.entries() if one.buyer == buyer))
+    same("a buyer's mirror", server.rows("TABLE sanquan.deals", database="buyer"),
+         added(one for one in market.entries() if one.buyer == buyer))
     parts = server.rows("TABLE sanquan.deal_parts", database="buyer")
     expect(f"it marks the split as hidden: {parts}", parts and all(part["hidden"] and part["received"] is None for part in parts))
 

@@ -11,6 +11,7 @@ import network as harness
 from guarantees.play import Play
 from guarantees.shares import award_franchise
 from network import Failure, Network
+from sum_cases import BookedMarket
 
 
 class Stage(Play):
@@ -20,6 +21,14 @@ class Stage(Play):
 
     def franchise(self, sector, platform, days=1):
         award_franchise(self, sector, platform, days)
+
+    def booked_market(self, seed):
+        """Plays the market of sum_cases.py, and returns what its books say."""
+        market = BookedMarket(self, seed)
+        for order, fate in market.place_orders().items():
+            market.finish(order, fate)
+        return {"seller": market.seller, "incomes": {party: market.income(party) for party in (market.owner, market.seller)},
+                "assets": {offer.asset: market.sellers_sums(offer.asset) for offer in market.offers}}
 
     def stop_node(self, name):
         next(node for node in self.network.nodes if node.name == name).kill()

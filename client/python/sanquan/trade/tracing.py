@@ -113,10 +113,11 @@ async def load_trace(session: Session, subject: str | Path, salt: bytes) -> Trac
     code = matches[0]["asset"] if matches else str(subject)
     raw = await session.get(answers.Trace, f"/v1/assets/{segment(code)}/trace")
     is_cut = any(one["holders_left_off"] for one in (raw["asset"], *raw["products"]))
+    lacks_income = "deals_unknown" in raw or "totals_hidden" in raw
     return Trace(asset=_read_asset(raw["asset"], session.language), edition=matches[0].get("edition") if matches else None,
                  copies=tuple(one["asset"] for one in matches[1:]),
                  products=tuple(_read_asset(one, session.language) for one in raw["products"]),
                  deals=tuple([await _read_deal(session, one) for one in raw["deals"]]),
                  totals={one["held"]["currency"]: await _read_income(session, one) for one in raw["totals"]},
                  deals_hidden=raw["deals_hidden"],
-                 complete=not (is_cut or raw["products_left_off"] or raw["deals_left_off"] or "deals_unknown" in raw or "totals_hidden" in raw), raw=raw)
+                 complete=not (is_cut or raw["products_left_off"] or raw["deals_left_off"] or lacks_income), raw=raw)

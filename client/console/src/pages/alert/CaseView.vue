@@ -45,7 +45,9 @@ import { knownReasons, lacksReasons, saveReasons, takeReasons, withReasons } fro
 
 const ASSETS_SHOWN = 5;
 const { id } = defineProps<{ id: string }>();
-const loaded = useLoad(() => get<Sheet & CaseAnswer>(`${CASES_PATH}/${encodeURIComponent(id)}`, { lang: 'zh', deals: true }));
+const loaded = useLoad(() =>
+  get<Sheet & CaseAnswer>(`${CASES_PATH}/${encodeURIComponent(id)}`, { lang: 'zh', deals: true }),
+);
 const found = computed(() => casesOf(loaded.data)[0]);
 const answer = computed(() => loaded.data ?? { tables: [] });
 const revealed = computed(() => withReasons(answer.value));

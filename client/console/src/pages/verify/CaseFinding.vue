@@ -5,7 +5,14 @@ import NoticeBar from '../../frame/components/NoticeBar.vue';
 import { dateTime } from '../../frame/format';
 import { t, text, visible } from '../../frame/language';
 import type { VerifiedCase } from '../../shared/vouchers/case-file';
-import { caseAccount, caseLimits, citedHeadings, citedLines, dealHeadings, dealLines } from '../../shared/vouchers/case-words';
+import {
+  caseAccount,
+  caseLimits,
+  citedHeadings,
+  citedLines,
+  dealHeadings,
+  dealLines,
+} from '../../shared/vouchers/case-words';
 import ProofBasis from './ProofBasis.vue';
 
 const { name, found } = defineProps<{ name: string; found: VerifiedCase }>();
@@ -16,7 +23,12 @@ const headline = computed(() => {
     `${who} (${id}) signed this case file at ${when}, and nothing in it has changed.`,
   );
 });
-const tables = computed(() => [{ headings: dealHeadings(), lines: dealLines(found.answer) }, { headings: citedHeadings(), lines: citedLines(found) }].filter(({ lines }) => lines.length));
+const tables = computed(() =>
+  [
+    { headings: dealHeadings(), lines: dealLines(found.answer) },
+    { headings: citedHeadings(), lines: citedLines(found) },
+  ].filter(({ lines }) => lines.length),
+);
 </script>
 
 <template>

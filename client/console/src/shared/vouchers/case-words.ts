@@ -16,7 +16,9 @@ const nameIn = ({ names }: CaseAnswer, id = '') => text(names[id]) || id;
 
 const FIGURES = ['paid', 'returned', 'held', 'net'] as const;
 type Figures = Partial<Record<(typeof FIGURES)[number] | 'currency', string>>;
-type CaseDeal = Figures & { time: string } & Partial<Record<'asset' | 'title' | 'title_zh' | 'seller' | 'buyer', string>>;
+type CaseDeal = Figures & { time: string } & Partial<
+    Record<'asset' | 'title' | 'title_zh' | 'seller' | 'buyer', string>
+  >;
 
 const figuresOf = ({ currencies }: CaseAnswer, row: Figures) =>
   FIGURES.map((name) => {
@@ -34,14 +36,29 @@ export const caseTotals = (answer: CaseAnswer) =>
     );
   });
 
-export const dealHeadings = () => [t('时间', 'Time'), t('名称', 'Title'), t('卖方', 'Seller'), t('买方', 'Buyer'), t('买方已付', 'Paid'), t('退回买方', 'Returned'), t('托管中', 'Held'), t('净额', 'Net')];
+export const dealHeadings = () => [
+  t('时间', 'Time'),
+  t('名称', 'Title'),
+  t('卖方', 'Seller'),
+  t('买方', 'Buyer'),
+  t('买方已付', 'Paid'),
+  t('退回买方', 'Returned'),
+  t('托管中', 'Held'),
+  t('净额', 'Net'),
+];
 
 /** The deals, and then a total for each currency. */
 export const dealLines = (answer: CaseAnswer) =>
   [
     ...caseRows<CaseDeal>(answer, 'deals').map((deal) => {
       const title = deal.title ?? deal.asset ?? '';
-      return [dateTime(deal.time), t(deal.title_zh ?? title, title), nameIn(answer, deal.seller), nameIn(answer, deal.buyer), ...figuresOf(answer, deal)];
+      return [
+        dateTime(deal.time),
+        t(deal.title_zh ?? title, title),
+        nameIn(answer, deal.seller),
+        nameIn(answer, deal.buyer),
+        ...figuresOf(answer, deal),
+      ];
     }),
     ...caseRows<Figures>(answer, 'totals').map((row) => [t('合计', 'Total'), '', '', '', ...figuresOf(answer, row)]),
   ].map((line) => line.map(visible));
