@@ -137,6 +137,4 @@ Sum advanced_by(const Deal& deal, const Part& part) {
     return advanced;
 }
 
-bool moves_money(const Step& step) { return step.sums != Sums() || !step.parts.empty(); }
-
 }  // namespace sanquan::deals

@@ -39,7 +39,5 @@ void count_against_held(std::vector<Step>& steps);
 Sums in_cash(const Step& step);
 // What the part's payee has advanced, and escrow has not yet paid back.
 Sum advanced_by(const Deal& deal, const Part& part);
-// A step that only pays an advance back has parts, but no sums.
-bool moves_money(const Step& step);
 
 }  // namespace sanquan::deals

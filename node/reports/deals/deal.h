@@ -70,6 +70,9 @@ struct Step {
     bool is_too_large = false;  // over 30 digits: it has no parts, and only a Total can add it up
     Sums sums = {};
     std::vector<Part> parts = {};  // they add up to sums.net(), unless some are hidden
+
+    // A step that only pays an advance back has parts, but no sums (advances.h).
+    [[nodiscard]] bool moves_money() const { return sums != Sums() || !parts.empty(); }
 };
 
 // What is hidden from the reader is empty or zero.

@@ -208,7 +208,7 @@ std::vector<Cell> step_cells(const Deal& deal, const Step& step) {
     std::vector<Cell> cells{
         id_of(step.place), step.time,
         Cell(std::string(word_of(step.kind)), std::string(chinese_of(step.kind))), deal.id};
-    const bool has_currency = step.hides_sums || moves_money(step);
+    const bool has_currency = step.hides_sums || step.moves_money();
     append(cells, figure_cells(deal, has_currency ? step.currency : deal.currency, step.sums));
     Cell parts;
     for (const Part& part : step.parts) {

@@ -135,14 +135,14 @@ class Fold {
             rows.push_back(deal);
         }
         auto row = std::ranges::find_if(rows, [&](const Deal& one) {
-            return !moves_money(step) || one.currency.empty() || one.currency == step.currency;
+            return !step.moves_money() || one.currency.empty() || one.currency == step.currency;
         });
         if (row == rows.end()) {
             deal.agreed = 0;
             deal.listed.reset();
             row = rows.insert(row, std::move(deal));
         }
-        if (moves_money(step)) {
+        if (step.moves_money()) {
             row->currency = step.currency;
         }
         row->sums.add(step.is_too_large ? Sums() : step.sums);

@@ -6,7 +6,6 @@
 #include "contracts/core/records.h"
 #include "contracts/money/deposit_records.h"
 #include "ledger/model/state_keys.h"
-#include "node/reports/deals/advances.h"
 
 namespace sanquan::deals {
 namespace {
@@ -94,7 +93,7 @@ void Sight::hide(Deal& deal) {
                               (level >= Level::kOrder && step.is_of_order) ||
                               (level == Level::kSeller &&
                                (step.kind != journal::Kind::kPaidUse || pays(step, reader)));
-        if (!is_shown && moves_money(step)) {
+        if (!is_shown && step.moves_money()) {
             step.sums = deal.sums = {};
             step.hides_sums = deal.hides_sums = true;
         }
