@@ -11,6 +11,7 @@
 #include "client/support/money_text.h"
 #include "client/support/read_file.h"
 #include "client/support/reader.h"
+#include "client/support/typed_yuan.h"
 #include "client/support/visible.h"
 #include "ledger/model/asset_code.h"
 #include "ledger/model/genesis.h"
@@ -288,18 +289,19 @@ std::string Directory::region(const std::string& code) {
 }
 
 Result<TypedMoney> Directory::parse_money(const std::string& text) {
-    const auto gap = text.find_first_of(": ");
+    const std::string coded = with_currency_code(text);
+    const auto gap = coded.find_first_of(": ");
     if (gap == std::string::npos) {
         return fail(Code::kBadAmount, session_.say("'{0}' needs an amount and a currency",
                                                    "'{0}' 须包含金额和币种", text));
     }
-    std::string number = text.substr(0, gap);
-    std::string currency = text.substr(gap + 1);
-    if (text[gap] == ':' && number.find_first_of(".,") == std::string::npos) {
+    std::string number = coded.substr(0, gap);
+    std::string currency = coded.substr(gap + 1);
+    if (coded[gap] == ':' && number.find_first_of(".,") == std::string::npos) {
         SANQUAN_TRY_ASSIGN(const Amount minor_units, Amount::parse(number));
         return TypedMoney{minor_units, currency};
     }
-    if (std::isalpha(static_cast<unsigned char>(text.front())) != 0) {
+    if (std::isalpha(static_cast<unsigned char>(coded.front())) != 0) {
         std::swap(number, currency);
     }
     SANQUAN_TRY_ASSIGN(const unsigned decimals, exponent(currency));

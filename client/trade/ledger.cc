@@ -10,6 +10,7 @@
 #include "client/lib/ledger_client.h"
 #include "client/lib/submit_doubt.h"
 #include "client/support/answer.h"
+#include "client/support/pages.h"
 #include "client/support/patience.h"
 #include "client/support/progress.h"
 #include "client/support/reader.h"
@@ -50,7 +51,7 @@ class NodeLedger final : public Ledger {
 
     Result<boost::json::object> get(const std::string& target) override {
         return ask_until_answered([&]() -> Result<boost::json::object> {
-            SANQUAN_TRY_ASSIGN(auto answer, nodes_.get(target));
+            SANQUAN_TRY_ASSIGN(auto answer, get_when_indexed(target));
             SANQUAN_TRY_ASSIGN(const auto any, api::AnyAnswer::read(answer));
             if (any.has_stamp() && any.stamp().height() < height_) {
                 return fail(Code::kTimeout, "the node has not reached your last transaction");
@@ -90,6 +91,18 @@ class NodeLedger final : public Ledger {
     }
 
   private:
+    // A node that builds an index is waited for as long as it advances, which may be far longer than `patience_`.
+    // ask_patiently itself waits for the index of tasks.
+    Result<boost::json::object> get_when_indexed(const std::string& target) {
+        auto answer = nodes_.get(target);
+        if (!answer && answer.error().code == Code::kTimeout &&
+            !awaits_task_index(answer.error()) &&
+            answer.error().context.find("; ask again") != std::string::npos) {
+            return get_indexed_page(session_, nodes_, target);
+        }
+        return answer;
+    }
+
     Result<SigningKeys> keys_of(const std::string& signer) {
         return only_key_ && signer == member_.id ? SigningKeys{only_key_.get()}
                                                  : signing_keys(session_)(signer);

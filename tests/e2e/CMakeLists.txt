@@ -46,7 +46,7 @@ sanquan_cases(thorough 1
   renamed_and_recovered sealed_trade second_address sell sell_many sell_table sell_variations serve_changed_files serve_faulty_store
   serve_on_a_server serve_rebuilds_its_folder serve_with_a_spare service_down slow_clock sm_features start_script subscription
   tariff tls_key_in_token trade_oddities vote_key_in_token waits_are_named whole_calls whole_trade wrong_network
-  practice_sale practice_choices sell_product sold_series operated_series subscriptions_upgrade
+  practice_sale practice_choices practice_second_steps sell_product sold_series operated_series subscriptions_upgrade
   franchise_story
   desensitised_products dated_plans_upgrade monthly_reports unwatched_subscription wrong_tables wrong_sm2_tables buy_kept_connection)
 sanquan_cases(thorough 2

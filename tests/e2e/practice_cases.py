@@ -82,6 +82,46 @@ refuses 'cannot change' sanquan practice --validators 4
 refuses 'short name' sanquan practice --company ../x
 """
 
+SECOND_STEPS = r"""
+sanquan practice --console manual
+echo rain > rain.csv
+offer() { sanquan sell rain.csv --title Rainfall --sector Tourism --term 9d --as lake-weather --price "$@"; }
+says 'means CNY 3.00.* 300.00:CNY' offer 300:CNY --dry-run
+refuses '¥125' offer 300 --dry-run
+lacks '2^127' said
+refuses 'more than 2 decimals' offer 3.001元 --dry-run
+says 'CNY 300.00' offer 300元 --wait
+lacks 'minor units' said
+says ', on sale' offer ¥900 --plan large --wait
+listings() { sanquan market search --as lake-ferry | grep -o 'L-[0-9a-f]*' | sort -u; }
+test "$(listings | wc -l)" = 2
+sanquan buy "$(listings | sed -n 1p)" -o bought.csv --max-price 900元 --as lake-ferry
+for width in 80 100 120; do
+    says Rainfall script -qec "stty cols $width; sanquan deals --as regulator" /dev/null < /dev/null
+done
+
+refuses 'you do not sell' sanquan delist Rainfall --yes --as lake-ferry
+refuses 'you do not sell' sanquan delist '' --as lake-weather
+says 'is off sale' sanquan delist Rainfall --yes --as lake-weather
+again=$(sed -n 's/PRICE --term TERM/200元 --term 9d --wait/p' said)
+test -z "$(listings)"
+says 'already off sale' sanquan delist Rainfall --yes --as lake-weather
+sanquan fetch Rainfall -o again.csv --as lake-ferry
+says ', on sale' $again
+listing=$(listings)
+sanquan market change --listing "$listing" --change pause --as lake-weather
+says 'is off sale' sanquan delist "$listing" --as lake-weather
+refuses BAD_REQUEST sanquan offer --as lake-weather
+lacks well-formed said
+
+for next in '--console manual' stop; do
+    pids=$(cat net/practice/*.pid net/nodes/*/node.pid)
+    rm -r net
+    sanquan practice $next
+    ended $pids
+done
+"""
+
 PRODUCTION = r"""
 sanquan network create --validators 1 --dir real --base-port $port
 refuses DIRECTORY_EXISTS sanquan practice --dir real
@@ -124,6 +164,11 @@ def practice_choices(bin_dir):
     run_commands(bin_dir, "practice", f"port={free_ports(2)[0]}" + TOOLS + CHOICES + PRODUCTION + FAILED_START)
 
 
+def practice_second_steps(bin_dir):
+    """A seller types prices in yuan, takes a product off sale, sells it again, and deletes the running network's folder."""
+    run_commands(bin_dir, "second steps", TOOLS + SECOND_STEPS)
+
+
 def guide_leaves_nothing(bin_dir):
     """A page that fails halfway leaves no node, service or stubborn background job, whatever it has called its folder."""
     script = """sanquan practice --dir 练习 --validators 4 --base-port 9000 | grep 'export SANQUAN_PROFILE='
@@ -140,4 +185,4 @@ def guide_leaves_nothing(bin_dir):
         expect(f"process {process} has ended", not pathlib.Path("/proc", process, "exe").exists())
 
 
-CASES = [practice_sale, practice_choices, guide_leaves_nothing]
+CASES = [practice_sale, practice_choices, practice_second_steps, guide_leaves_nothing]

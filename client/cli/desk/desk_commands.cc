@@ -79,7 +79,7 @@ constexpr DeskCommand kDeskCommands[] = {
      "没有本方可见的相关交易。\n",
      "time deal kind way asset seller buyer payee role source listed agreed promised received held "
      "gross refunded net standing",
-     "deal listed standing refunded asset time"},
+     "deal listed way kind standing time gross agreed"},
     {"refusals", "List refused operations and their reasons", "列出被拒绝的操作及原因",
      "--as data-exchange --day today", "party asset sector code reference order", Paging::kLimited,
      "No matching refusals are visible to you.\n", "没有本方可见的被拒绝操作。\n",

@@ -11,6 +11,7 @@
 #include "client/cli/network/commands.h"
 #include "client/cli/network/practice_companies.h"
 #include "client/cli/network/start_wait.h"
+#include "client/cli/processes/left_behind.h"
 #include "client/support/aliases.h"
 #include "client/support/answer.h"
 #include "client/support/free_ports.h"
@@ -196,6 +197,7 @@ Status run_practice(Context& context, Subcommand& command, const PracticeFlags& 
     }
     const bool is_new = !is_practice_folder(flags.directory);
     if (is_new) {
+        SANQUAN_TRY(stop_all(programs_left_behind(flags.directory), kPracticePatience));
         SANQUAN_TRY_ASSIGN(const Practice founded, found_practice(flags));
         SANQUAN_TRY(save_practice(founded));
     }
@@ -224,6 +226,14 @@ Status run_practice(Context& context, Subcommand& command, const PracticeFlags& 
 }
 
 Status end_practice(const Context& context, const PracticeFlags& flags) {
+    if (const auto left = programs_left_behind(flags.directory); !left.empty()) {
+        SANQUAN_TRY_ASSIGN(const std::size_t ended, stop_all(left, kPracticePatience));
+        show(context, {{"stopped", ended}},
+             context.say("{0} was deleted while its network ran. Its programs have now stopped.",
+                         "{0} 在网络运行期间被删除，遗留的进程现已停止。",
+                         flags.directory.string()));
+        return {};
+    }
     SANQUAN_TRY(load_practice(context, flags.directory));
     SANQUAN_TRY_ASSIGN(const std::size_t stopped, halt_practice(flags.directory));
     show(context, {{"stopped", stopped}},

@@ -14,6 +14,7 @@ void add_loss_command(Subcommand& app, Context& context);
 void add_upgrade_command(Subcommand& app, Context& context);
 
 // add_operation_commands calls these, which are not built from its table.
+void add_delist_command(Subcommand& app, Context& context);
 void add_edition_commands(Subcommand& app, Context& context);
 void add_offer_command(Subcommand& app, Context& context);
 void add_refund_command(Subcommand& app, Context& context);

@@ -186,7 +186,7 @@ void add_field(Subcommand* app, const Context& context, const std::shared_ptr<Ty
             ->needs("--file");
     }
     if (const auto choices = choices_of(command, field); !choices.empty()) {
-        option->one_of(choices)->transform([choices](const std::string& word) {
+        option->one_of_any_case(choices)->transform([choices](const std::string& word) {
             const auto found = std::ranges::find(choices, std::string_view(word), chinese_word);
             return found == choices.end() || word.empty() ? word : *found;
         });
@@ -201,9 +201,10 @@ std::string notation_help(const Context& context, const OperationCommand& comman
     std::string text;
     if (takes(FieldKind::kMoney)) {
         text += context.say(
-            "Money: 125.00:CNY or \"125.00 CNY\". Without a decimal point, 12500:CNY counts minor "
+            "Money: ¥125, 125.00:CNY or \"125.00 CNY\". Without a decimal point, 12500:CNY counts "
+            "minor "
             "units (fen).\n",
-            "金额：125.00:CNY 或 \"125.00 CNY\"。不带小数点时以最小货币单位（分）计，如 "
+            "金额：125元、125.00:CNY 或 \"125.00 CNY\"。不带小数点时以最小货币单位（分）计，如 "
             "12500:CNY。\n");
     }
     if (takes(FieldKind::kTime)) {
@@ -268,6 +269,7 @@ void add_operation_commands(Subcommand& app, Context& context) {
     }
     add_edition_commands(app, context);
     add_offer_command(app, context);
+    add_delist_command(app, context);
     add_refund_command(app, context);
     add_team_commands(app, context);
 }

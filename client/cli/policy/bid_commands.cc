@@ -17,6 +17,7 @@
 #include "client/support/directory.h"
 #include "client/support/file_digest.h"
 #include "client/support/read_file.h"
+#include "client/support/typed_yuan.h"
 #include "client/support/visible.h"
 #include "client/support/write_file.h"
 #include "ledger/codec/json_format.h"
@@ -97,7 +98,7 @@ Result<TypedMoney> parse_bid_price(const Context& context, const std::string& ty
     if (price.amount == Amount()) {
         return fail(Code::kBadAmount, context.say("a bid must be above zero", "报价须大于零"));
     }
-    if (decimals > 0 && typed.find('.') == std::string::npos) {
+    if (decimals > 0 && with_currency_code(typed).find('.') == std::string::npos) {
         return fail(
             Code::kBadAmount,
             context.say("'{0}' would seal {1}, and a bid cannot be changed; write the price with "

@@ -91,8 +91,8 @@ constexpr Advice kAdvice[] = {
     {Code::kDirectoryMissing, "sanquan network create --strict --dir DIR   (or check --dir)",
      "sanquan network create --strict --dir 目录   （或检查 --dir）"},
     {Code::kBadAmount,
-     "write 125.00:CNY for 125 yuan; without a decimal point, 12500:CNY counts fen",
-     "125 元请写作 125.00:CNY；不带小数点时以分计，即 12500:CNY"},
+     "write ¥125 or 125.00:CNY for 125 yuan; without a decimal point, 12500:CNY counts fen",
+     "请写作 125元 或 125.00:CNY；不带小数点的 12500:CNY 以分计"},
     {Code::kBadShares, "write ORG:BASIS_POINTS; all shares sum to 10000",
      "请写作 机构:万分比；各份额合计须为 10000"},
 };
@@ -107,6 +107,13 @@ const char* advice(const Context& context, Code code) {
     const auto* found = std::find_if(std::begin(kAdvice), std::end(kAdvice),
                                      [&](const Advice& one) { return one.code == code; });
     return found == std::end(kAdvice) ? nullptr : context.say(found->english, found->chinese);
+}
+
+// The sentences of these codes describe the API's formats, and add nothing to a detail in the reader's language.
+bool says_it_all(const Context& context, Code code, const std::string& detail) {
+    const bool is_ascii = display_width(detail) == detail.size();
+    return (code == Code::kBadRequest || code == Code::kBadAmount) &&
+           !(context.chinese && is_ascii);
 }
 
 void write_notice(const std::string& sentence) {
@@ -143,10 +150,15 @@ void report(Context& context, const Error& error) {
     // A newer node's detail may have no translation, so in Chinese the code's meaning comes first.
     const std::string name = paint(context, 'r', std::string(code.text));
     const std::string_view meaning = context.chinese ? code.chinese : code.english;
-    std::cerr << (error.context.empty()
-                      ? context.say("{0}: \n  {1}\n", "{0}: {1}\n", name, meaning)
-                      : context.say("{0}: {2}\n  {1}\n", "{0}: {1}\n  详情：{2}\n", name, meaning,
-                                    visible_lines(translated(context, error.context))));
+    const std::string detail = visible_lines(translated(context, error.context));
+    if (detail.empty()) {
+        std::cerr << context.say("{0}: \n  {1}\n", "{0}: {1}\n", name, meaning);
+    } else if (says_it_all(context, error.code, detail)) {
+        std::cerr << name << ": " << detail << '\n';
+    } else {
+        std::cerr << context.say("{0}: {2}\n  {1}\n", "{0}: {1}\n  详情：{2}\n", name, meaning,
+                                 detail);
+    }
     const bool has_own_advice = error.context.find("; see `sanquan ") != std::string::npos ||
                                 error.context.find("；见 `sanquan ") != std::string::npos;
     if (const char* next = has_own_advice ? nullptr : advice(context, error.code)) {

@@ -9,7 +9,6 @@
 #include <boost/json/serialize.hpp>
 #include <cstdlib>
 #include <iostream>
-#include <numeric>
 #include <utility>
 
 #include "client/cli/shell/command.h"
@@ -17,6 +16,7 @@
 #include "client/cli/shell/help_page.h"
 #include "client/cli/shell/only_member.h"
 #include "client/cli/shell/titles.h"
+#include "client/cli/shell/typing_slips.h"
 #include "client/lib/profile.h"
 
 namespace sanquan::cli {
@@ -166,71 +166,6 @@ bool wants_chinese(int argc, const char* const* argv) {
     return false;
 }
 
-std::size_t edit_distance(std::string_view left, std::string_view right) {
-    std::vector<std::size_t> row(right.size() + 1);
-    std::iota(row.begin(), row.end(), std::size_t{0});
-    for (std::size_t i = 0; i < left.size(); ++i) {
-        std::size_t diagonal = row[0];
-        row[0] = i + 1;
-        for (std::size_t j = 0; j < right.size(); ++j) {
-            const std::size_t changed = diagonal + (left[i] == right[j] ? 0 : 1);
-            diagonal = row[j + 1];
-            row[j + 1] = std::min({changed, row[j] + 1, diagonal + 1});
-        }
-    }
-    return row.back();
-}
-
-bool takes_value(const CLI::App* app, const std::string& flag) {
-    for (; app != nullptr; app = app->get_parent()) {
-        if (const auto* option = app->get_option_no_throw(flag)) {
-            return option->get_items_expected_max() > 0;
-        }
-    }
-    return false;
-}
-
-// "'lsit' is no command of `sanquan asset`; …", when a word stands where a command should.
-std::string unknown_command(const Context& context, const CLI::App& root, int argc,
-                            const char* const* argv) {
-    const CLI::App* app = &root;
-    std::string path = "sanquan";
-    for (int i = 1; i < argc; ++i) {
-        const std::string word = argv[i];
-        if (word.starts_with("-")) {
-            i += word.find('=') == std::string::npos && takes_value(app, word) ? 1 : 0;
-            continue;
-        }
-        const auto all = app->get_subcommands([](const CLI::App*) { return true; });
-        if (all.empty()) {
-            return {};
-        }
-        std::string names;
-        std::string nearest;
-        const CLI::App* chosen = nullptr;
-        for (const CLI::App* sub : all) {
-            const std::string& name = sub->get_name();
-            chosen = name == word ? sub : chosen;
-            names += (names.empty() ? "" : ", ") + name;
-            if (edit_distance(word, name) <= 2 &&
-                (nearest.empty() || edit_distance(word, name) < edit_distance(word, nearest))) {
-                nearest = name;
-            }
-        }
-        if (chosen == nullptr) {
-            return nearest.empty()
-                       ? context.say("unknown command '{0}' for `{1}`; available commands: {2}",
-                                     "'{0}' 不是 `{1}` 的命令；可用命令：{2}", word, path, names)
-                       : context.say("unknown command '{0}' for `{1}`; did you mean `{1} {2}`?",
-                                     "'{0}' 不是 `{1}` 的命令；是否想用 `{1} {2}`？", word, path,
-                                     nearest);
-        }
-        app = chosen;
-        path += " " + word;
-    }
-    return {};
-}
-
 int usage_error(const Context& context, CLI::App& app, const std::string& what, bool json) {
     if (json) {
         const CodeInfo& code = info(Code::kBadRequest);
@@ -291,6 +226,7 @@ std::unique_ptr<Subcommand> add_commands(CLI::App& parser, Context& context) {
                              context.say("Print a command's full page", "显示命令的完整帮助"));
     offer_titles(parser, context);
     parser.parse_complete_callback([&parser, &context] {
+        warn_of_minor_units(context, chosen_command(parser));
         if (const Status replaced = replace_titles(parser, context); !replaced) {
             report(context, replaced.error());
             throw CLI::RuntimeError(static_cast<int>(context.exit));

@@ -52,6 +52,7 @@ constexpr TitleSlot kTitleSlots[] = {
     {"what", "meters close", Titled::kApprovedListing},
     {"from", "sell", Titled::kAsset},
     {"product", "asset", Titled::kOwnAsset},
+    {"product", "delist", Titled::kOwnAsset},
     {"order", "refund", Titled::kOrder},
     {"order", "trade", Titled::kOrder},
     {"tender", "tender", Titled::kTender},

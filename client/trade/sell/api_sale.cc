@@ -11,6 +11,7 @@
 #include "client/support/answer.h"
 #include "client/support/directory.h"
 #include "client/support/money_text.h"
+#include "client/support/typed_yuan.h"
 #include "client/trade/sell/route_review.h"
 #include "client/trade/sell/sale_records.h"
 #include "client/trade/sell/typed_routes.h"
@@ -36,7 +37,8 @@ constexpr std::array kServedApiOptions{&SaleOptions::url,         &SaleOptions::
 
 // "0.002:CNY" becomes one fen for five calls.
 Status read_call_price(Session& session, const std::string& typed, wire::CallOffer& offer) {
-    std::string_view currency = typed;
+    const std::string coded = with_currency_code(typed);
+    std::string_view currency = coded;
     const std::string_view number = client::take_until(currency, ":");
     const auto exponent = session.directory().exponent(std::string(currency));
     const auto scaled = parse_decimal(number, exponent.value_or(0) + kCallPriceDigits);

@@ -13,6 +13,7 @@
 #include "client/cli/shell/record_text.h"
 #include "client/support/directory.h"
 #include "client/support/money_text.h"
+#include "client/support/typed_yuan.h"
 #include "tests/support/catch.h"
 #include "tests/support/fake_answer.h"
 
@@ -39,6 +40,18 @@ TEST_CASE("a doubtful amount is refused", "[cli][notation]") {
                              "170141183460469231731687303715884105728"}) {
         INFO(text);
         CHECK_FALSE(parse_decimal(text, 2));
+    }
+}
+
+TEST_CASE("yuan may be typed with a sign or a word", "[cli][notation]") {
+    for (const char* text :
+         {"300元", "¥300", "￥ 300.00", "３００元", "0.03万元", "人民币300元", "300 yuan"}) {
+        CHECK(with_currency_code(text) == "300.00:CNY");
+    }
+    CHECK(with_currency_code("0.002元") == "0.002:CNY");
+    for (const char* text : {"", "元", "300", "300:CNY", "300美元", "$300元", "-300元", "¥-3",
+                             ".5元", "3,00元", "3 00元", "3万5元", "¥300:JPY", "300元/月"}) {
+        CHECK(with_currency_code(text) == text);
     }
 }
 

@@ -85,7 +85,7 @@ TEST_CASE("with --lang zh wrong command lines are told in Chinese", "[cli][chine
     };
     const std::vector<Row> rows = {
         {{"stauts"}, "是否想用 `sanquan status`？"},
-        {{"zzzzzz"}, "可用命令："},
+        {{"asset", "zzzzzz"}, "可用命令："},
         {{"asset"}, "须给出子命令"},
         {{"asset", "show"}, "缺少必填项 asset"},
         {{"status", "--nope"}, "无法识别的参数：--nope"},
@@ -120,7 +120,12 @@ TEST_CASE("wrong command lines say what to do next", "[cli]") {
         {{}, 2, ""},
         {{"stauts"}, 2, "did you mean `sanquan status`?"},
         {{"asset", "lsit"}, 2, "did you mean `sanquan asset list`?"},
-        {{"zzzzzz"}, 2, "available commands:"},
+        {{"zzzzzz"}, 2, "`sanquan --help-all` lists all commands"},
+        {{"asset", "zzzzzz"}, 2, "available commands:"},
+        {{"balance"}, 2, "`sanquan org balance`"},
+        {{"products"}, 2, "did you mean `sanquan market search`"},
+        {{"SELL"}, 2, "did you mean `sanquan sell`?"},
+        {{"market", "delist"}, 2, "did you mean `sanquan delist`?"},
         {{"--profile", "x", "asset", "nothing-like-it"},
          2,
          "unknown command 'nothing-like-it' for `sanquan asset`"},
