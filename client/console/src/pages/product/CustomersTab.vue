@@ -20,12 +20,12 @@ const sums = useLoad(async () => (me.value ? loadSums({ asset: code, products: t
   <div class="stack">
     <LoadState :of="sums">
       <IncomeSummary v-if="sums.data && earns" :sums="sums.data" />
-      <ProductMoney v-if="sums.data" :sums="sums.data" />
+      <ProductMoney v-if="sums.data" :code="code" :sums="sums.data" />
     </LoadState>
     <OpenOrders v-if="product" :asset="code" />
     <TraceView :code="code" />
     <p>
-      <a :href="link('trace')">{{ t('查询一份文件的归属', 'Find out whose a file is') }}</a>
+      <a :href="link('trace')">{{ t('查询一份文件的归属', 'Trace a file') }}</a>
     </p>
     <div v-if="product" class="split">
       <div class="stack">

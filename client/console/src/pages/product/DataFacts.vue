@@ -29,7 +29,9 @@ const period = computed(() =>
 <template>
   <section class="card stack">
     <h2>{{ t('数据说明', 'About the data') }}</h2>
-    <p v-if="!text(product.about.description)" class="muted">{{ t('卖方未提供描述。', 'The seller has given no description.') }}</p>
+    <p v-if="!text(product.about.description)" class="muted">
+      {{ t('卖方未提供描述。', 'The seller has given no description.') }}
+    </p>
     <div v-if="topics.length" class="chips" translate="no">
       <a v-for="topic in topics" :key="topic" :href="link('shop', '', { q: topic })">{{ visible(topic) }}</a>
     </div>

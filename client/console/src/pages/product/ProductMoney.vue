@@ -5,7 +5,8 @@ import { PartyName, t } from '../../frame';
 import { figureText, isPartial, paidRows } from '../../shared/figures/sums';
 import type { Sheet } from '../../shared/records/tables';
 
-const { sums } = defineProps<{ sums: Sheet }>();
+const { sums, code } = defineProps<{ sums: Sheet; code: string }>();
+const hasProducts = computed(() => paidRows(sums, 'assets').some(({ asset }) => asset !== code));
 const totals = computed(() => paidRows(sums, 'totals'));
 const labels = computed(() => ({
   paid: t('买方已付', 'Buyers paid'),
@@ -19,6 +20,14 @@ const roleText = (role = '') => ({ fee: t('服务费', 'fee'), tax: t('税款', 
 <template>
   <section v-if="totals.length" class="card stack" data-test="turnover">
     <h2>{{ t('资金去向', 'Where the money is') }}</h2>
+    <p v-if="hasProducts" class="muted">
+      {{
+        t(
+          '衍生产品按全部价款计入，含其他来源数据的分成。',
+          'Products made from this data count with their whole price, including the shares for their other sources.',
+        )
+      }}
+    </p>
     <div class="stats">
       <div v-for="(label, figure) in labels" :key="figure" class="stat">
         <span>{{ label }}</span> <strong :data-sum="figure">{{ figureText(totals, figure) }}</strong>

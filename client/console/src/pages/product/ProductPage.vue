@@ -53,7 +53,11 @@ const tabs = computed(() =>
       title: provision.value || loaded.data?.isWithdrawn ? t('提供与交付', 'Provision') : t('销售与交付', 'Sale'),
       isShown: isOwn.value || (me.value && !product.value && !provision.value) || route.query.tab === 'sale',
     },
-    { id: 'customers', title: t('收益与追溯', 'Income and trace'), isShown: earns.value || isSupervisor.value || route.query.tab === 'customers' },
+    {
+      id: 'customers',
+      title: t('收益与追溯', 'Income and trace'),
+      isShown: earns.value || isSupervisor.value || route.query.tab === 'customers',
+    },
     { id: 'record', title: t('登记信息', 'Record'), isShown: true },
     { id: 'rights', title: t('权利', 'Rights'), isShown: true },
     { id: 'history', title: t('历史', 'History'), isShown: true },
@@ -95,7 +99,12 @@ const tab = computed(() => {
       <OfferTab v-if="tab === 'offer' && product" :product="product" :manages="manages" />
       <DatasetTab v-else-if="tab === 'dataset' && provision" :provision="provision" />
       <CustomersTab
-        v-else-if="tab === 'customers'" :key="product?.listing.id" :code="asset.code" :product="manages ? product : undefined" :earns="earns" :sells="sells"
+        v-else-if="tab === 'customers'"
+        :key="product?.listing.id"
+        :code="asset.code"
+        :product="manages ? product : undefined"
+        :earns="earns"
+        :sells="sells"
       />
       <RecordTab v-else-if="tab === 'record'" :code="asset.code" />
       <RightsTab v-else-if="tab === 'rights'" :shown="asset" />

@@ -37,7 +37,10 @@ const shown = computed(() =>
 
 <template>
   <LoadState :of="sums">
-    <IncomeSummary v-if="sums.data && (products.data?.codes.length || paidRows(sums.data, 'totals').length)" :sums="sums.data" />
+    <IncomeSummary
+      v-if="sums.data && (products.data?.codes.length || paidRows(sums.data, 'totals').length)"
+      :sums="sums.data"
+    />
   </LoadState>
   <LoadState :of="products">
     <label v-if="(products.data?.codes.length ?? 0) > UNFILTERED_MAX" class="desk-filters">
@@ -54,10 +57,12 @@ const shown = computed(() =>
       "
     >
       <ProductRow :key="item" :code="item" :title="titleOf(item)" :listings="products.data?.byId">
-<p v-if="incomeFrom(sums.data, item).length">
-<a :href="link('product', item, { tab: 'customers' })">{{ t('累计收入', 'Income') }} {{ figureText(incomeFrom(sums.data, item), 'received') }}</a>
-</p>
-</ProductRow>
+        <p v-if="incomeFrom(sums.data, item).length">
+          <a :href="link('product', item, { tab: 'customers' })"
+            >{{ t('累计收入', 'Income') }} {{ figureText(incomeFrom(sums.data, item), 'received') }}</a
+          >
+        </p>
+      </ProductRow>
     </ItemList>
   </LoadState>
 </template>

@@ -54,7 +54,7 @@ const tabs = computed(() =>
     <ProvidedTab v-else-if="id === 'provided'" />
     <EntrustedTab v-else-if="id === 'entrusted'" />
     <FilesTab v-else-if="id === 'files'" />
-    <div v-else class="stack"><ProductList /></div>
+    <div v-else><ProductList /></div>
   </template>
   <ActionDialog />
 </template>

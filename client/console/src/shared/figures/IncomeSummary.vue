@@ -4,7 +4,7 @@ import { computed } from 'vue';
 import { t } from '../../frame';
 import { rowsOf, type Sheet } from '../records/tables';
 import IncomeTrend from './IncomeTrend.vue';
-import { dealsText, figureText, paidRows, type SumRow } from './sums';
+import { dealsText, figureText, isPartial, paidRows, type SumRow } from './sums';
 
 const { sums } = defineProps<{ sums: Sheet }>();
 const totals = computed(() => paidRows(sums, 'totals'));
@@ -31,6 +31,9 @@ const free = computed(() => rowsOf<SumRow>(sums, 'totals').filter((row) => !row.
           <dd>{{ dealsText(free) }}</dd>
         </template>
       </dl>
+      <p v-if="isPartial(sums)" class="desk-hint">
+        {{ t('其他各方的交易对贵方不可见。', 'Any deals of others are hidden from you.') }}
+      </p>
     </section>
     <IncomeTrend v-for="{ currency } in totals" :key="currency" :sums="sums" :currency="currency" />
   </div>
@@ -41,6 +44,7 @@ const free = computed(() => rowsOf<SumRow>(sums, 'totals').filter((row) => !row.
   display: flex;
   flex-wrap: wrap;
   gap: 16px;
+  margin-bottom: 16px;
 }
 section {
   flex: 1 1 260px;

@@ -21,8 +21,9 @@ const chosen = ref('');
 // A new seller's one or two months are not yet a trend.
 const shown = computed(
   () =>
-    spans.value.find(({ unit, bars }) => (chosen.value ? unit === chosen.value : unit === 'month' && bars >= MONTHS_MIN)) ??
-    spans.value.at(0),
+    spans.value.find(({ unit, bars }) =>
+      chosen.value ? unit === chosen.value : unit === 'month' && bars >= MONTHS_MIN,
+    ) ?? spans.value.at(0),
 );
 const title = computed(() => t('收入', 'Income') + (currency === 'CNY' ? '' : ` · ${currencyName(currency)}`));
 </script>

@@ -12,7 +12,8 @@ const { steps, measure, title } = defineProps<{
   title: string;
 }>();
 const currency = computed(() => steps[0].currency ?? '');
-const sizeOf = (figure?: string) => (measure === 'trades' ? Number(figure) : magnitude(figure, currency.value) * (Number(figure) < 0 ? -1 : 1));
+const sizeOf = (figure?: string) =>
+  measure === 'trades' ? Number(figure) : magnitude(figure, currency.value) * (Number(figure) < 0 ? -1 : 1);
 const sizes = computed(() => [0, ...steps.map((step) => sizeOf(step[measure]))]);
 const figureOf = (step: Step) => (measure === 'trades' ? count(step.trades) : money(step[measure], currency.value));
 const traded = computed(() => steps.filter((step) => Number(step.trades)));
@@ -61,12 +62,12 @@ const summary = computed(() => {
 <template>
   <figure class="card">
     <figcaption>
-<div>
-      <h2>{{ title }}</h2>
+      <div class="page-head">
+        <h2>{{ title }}</h2>
+        <slot />
+      </div>
       <small class="muted">{{ caption }}</small>
-    </div>
-<slot />
-</figcaption>
+    </figcaption>
     <svg role="img" :aria-label="summary" @pointerleave="pointed = undefined">
       <g v-for="tick in scale.ticks" :key="tick">
         <line
@@ -76,7 +77,9 @@ const summary = computed(() => {
           :y2="`${100 - 100 * scale.place(tick)}%`"
         />
         <text x="-8" dy="4" text-anchor="end" :y="`${100 - 100 * scale.place(tick)}%`">
-          {{ (tick < 0 ? '−' : '') + (measure !== 'trades' && currency === 'CNY' ? '¥' : '') + tickText(Math.abs(tick)) }}
+          {{
+            (tick < 0 ? '−' : '') + (measure !== 'trades' && currency === 'CNY' ? '¥' : '') + tickText(Math.abs(tick))
+          }}
         </text>
       </g>
       <text v-for="step in labelled" :key="step.start" :x="x(step)" y="100%" dy="20" text-anchor="middle">
@@ -121,11 +124,6 @@ const summary = computed(() => {
 figure {
   margin: 0;
   break-inside: avoid;
-}
-figcaption {
- display: flex;
- align-items: start;
- justify-content: space-between;
 }
 h2 {
   margin: 0;

@@ -35,10 +35,15 @@ const sums = computed(() => ({
           <tbody>
             <tr v-for="(deal, place) in shown" :key="place">
               <td :data-label="t('日期', 'Day')">
-<a v-if="deal.price && deal.id.startsWith('O-')" :href="link('order', deal.id)">{{ date(deal.time_ms) }}</a>
-<template v-else>{{ date(deal.time_ms) }}</template></td>
+                <a v-if="deal.price && deal.id.startsWith('O-')" :href="link('order', deal.id)">{{
+                  date(deal.time_ms)
+                }}</a>
+                <template v-else>{{ date(deal.time_ms) }}</template>
+              </td>
               <td :data-label="t('资产', 'Asset')"><AssetName :code="deal.asset" /></td>
-              <td :data-label="t('客户', 'Customer')"><PartyName :id="deal.buyer" />{{ deal.buyer ? '' : hiddenText() }}</td>
+              <td :data-label="t('客户', 'Customer')">
+                <PartyName :id="deal.buyer" />{{ deal.buyer ? '' : hiddenText() }}
+              </td>
               <td class="num" :data-label="t('成交价', 'Price')">{{ priceText(deal) }}</td>
               <td v-for="(label, name) in sums" :key="name" class="num" :data-label="label">
                 {{ deal.income ? money(deal.income[name]) : noIncomeText(trace, deal) }}
@@ -60,7 +65,9 @@ const sums = computed(() => ({
       </div>
     </SomeOf>
     <p v-else-if="!trace.deals_hidden">{{ t('尚无交易。', 'There has been no deal yet.') }}</p>
-    <p v-if="trace.totals_hidden" class="muted">{{ t('部分收益对贵方不可见，未计入合计。', 'Some income is hidden from you, and is not in the totals.') }}</p>
+    <p v-if="trace.totals_hidden" class="muted">
+      {{ t('部分收益对贵方不可见，未计入合计。', 'Some income is hidden from you, and is not in the totals.') }}
+    </p>
     <p v-if="trace.deals_left_off" class="muted">
       {{ t('合计中含未列出的更早交易。', 'The totals include older deals that are not listed.') }}
     </p>

@@ -13,7 +13,9 @@ const { sums, payouts } = defineProps<{ sums?: Sheet; payouts: Payout[] }>();
 function escrowOf(side: string) {
   const totals = paidRows(sums, 'escrow').filter((row) => row.side === side);
   const orders = rowsOf<HeldDeal>(sums, 'largest').filter((row) => row.side === side);
-  const hasMore = totals.some((row) => Number(row.deals) > orders.filter((one) => one.currency === row.currency).length);
+  const hasMore = totals.some(
+    (row) => Number(row.deals) > orders.filter((one) => one.currency === row.currency).length,
+  );
   return { sum: totals.length ? figureText(totals, 'held') : '', orders, all: hasMore ? dealsText(totals) : '' };
 }
 
@@ -21,7 +23,10 @@ const parts = computed(() =>
   [
     {
       title: t('销售款托管中', 'From your sales'),
-      hint: t('买方已付，尚在托管；含服务费、他方分成和争议中的款项。', 'In escrow, including fees, others’ shares and money in dispute.'),
+      hint: t(
+        '买方已付，尚在托管；含服务费、他方分成和争议中的款项。',
+        'In escrow, including fees, others’ shares and money in dispute.',
+      ),
       ...escrowOf('sales'),
     },
     {
@@ -32,7 +37,10 @@ const parts = computed(() =>
     {
       title: t('出金中', 'On the way to your bank'),
       hint: t('已从余额扣除，银行尚未确认汇出。', 'Taken from your balance, and not yet confirmed by the bank.'),
-      sum: payouts.filter(isOpenPayout).map((one) => money(one)).join(' + '),
+      sum: payouts
+        .filter(isOpenPayout)
+        .map((one) => money(one))
+        .join(' + '),
       orders: [],
       all: '',
     },
@@ -56,7 +64,9 @@ const parts = computed(() =>
         </span>
         <span class="num">{{ money(one.held, one.currency) }}</span>
       </p>
-      <p v-if="all" class="desk-hint">{{ t(`共 ${all} 笔，以上为金额最大的几笔。`, `These are the largest of ${all}.`) }}</p>
+      <p v-if="all" class="desk-hint">
+        {{ t(`共 ${all} 笔，以上为金额最大的几笔。`, `These are the largest of ${all}.`) }}
+      </p>
     </div>
   </section>
 </template>

@@ -40,7 +40,12 @@ const actions = computed(() => {
         </div>
       </div>
       <p class="desk-hint">
-        {{ t('他方经营贵方数据所付的全部分成，含已终止的授权。各项数据的收入见“我的产品”。', 'This is all that others’ sales have paid for your data, also where the entrusting has ended. My products shows each dataset’s income.') }}
+        {{
+          t(
+            '他方经营贵方数据所付的全部分成，含已终止的授权。各项数据的收入见“我的产品”。',
+            'This is all that others’ sales have paid for your data, also where the entrusting has ended. My products shows each dataset’s income.',
+          )
+        }}
       </p>
     </div>
   </LoadState>
@@ -66,8 +71,12 @@ const actions = computed(() => {
         <TermsLine v-if="item.entrusting" :party="item.entrusting.platform" :terms="item.entrusting" />
       </ProductRow>
       <div class="row">
-        <strong v-if="sums.data" class="desk-price">{{ figureText(incomeFrom(sums.data, item.asset), 'received') }}</strong>
-        <a :href="link('product', item.asset, { tab: 'customers' })">{{ t('产品与收益明细', 'Products and income') }}</a>
+        <strong v-if="sums.data" class="desk-price">{{
+          figureText(incomeFrom(sums.data, item.asset), 'received')
+        }}</strong>
+        <a :href="link('product', item.asset, { tab: 'customers' })">{{
+          t('产品与收益明细', 'Products and income')
+        }}</a>
       </div>
     </ItemList>
   </div>
