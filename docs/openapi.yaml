@@ -706,7 +706,10 @@ paths:
       tags: [assets]
       summary: Who holds an asset and its products, and what each deal brought its owners
       security: [{}, {challenge: []}, {certificate: []}]
-      parameters: [{$ref: "#/components/parameters/AssetCode"}]
+      parameters:
+        - {$ref: "#/components/parameters/AssetCode"}
+        - {name: content, in: query, description: "Answers the asset's `parties` for the file with this fingerprint alone.", schema: {$ref: "#/components/schemas/Hex32"}}
+        - {name: party, in: query, description: "Limits `parties` to this organisation.", schema: {type: string}}
       responses:
         "200":
           description: "The owners of a source see who holds the products made from it. A stranger sees only its own rights and deals"
@@ -936,6 +939,7 @@ paths:
         - {name: holder, in: query, schema: {type: string}}
         - {name: at, in: query, description: "a past height: who could use it then", schema: {$ref: "#/components/schemas/Number64"}}
         - {name: edition, in: query, description: "With `holder`, adds `use` for this edition. 0 is the newest at that height.", schema: {type: integer}}
+        - {name: content, in: query, description: "With `edition`, asks about the file with this fingerprint instead.", schema: {$ref: "#/components/schemas/Hex32"}}
         - {name: time_ms, in: query, description: "Judges that state at this later moment, or now if that is earlier.", schema: {$ref: "#/components/schemas/Number64"}}
         - {$ref: "#/components/parameters/Cursor"}
       responses:
@@ -968,7 +972,7 @@ paths:
                     type: object
                     required: [edition, time_ms, ways]
                     properties:
-                      edition: {type: integer, description: 0 for an asset without content}
+                      edition: {type: integer, description: "0 for an asset without content, and for a file that is no edition"}
                       time_ms: {$ref: "#/components/schemas/Number64"}
                       ways:
                         type: array
@@ -4606,6 +4610,9 @@ components:
         holders: {type: array, items: {$ref: "#/components/schemas/TracedHolder"}, description: "One for each right that has not ended"}
         holders_hidden: {type: boolean, description: "The caller may not see other holders, if there are any"}
         holders_left_off: {type: boolean}
+        content: {$ref: "#/components/schemas/Hex32", description: "The file that `parties` is about, if the request named one"}
+        parties: {type: array, items: {$ref: "#/components/schemas/TracedParty"}, description: "Each party that has or had the data or a right to it, except the owners. `holders_hidden` applies"}
+        parties_left_off: {type: boolean, description: "Parties, or their older rights and files, may be missing"}
         deletions: {type: array, items: {$ref: "#/components/schemas/OwedDeletion"}, description: "After a withdrawal of consent: the present and former holders that the caller may see"}
     OwedDeletion:
       type: object
@@ -4614,6 +4621,24 @@ components:
         holder: {type: string}
         due_ms: {$ref: "#/components/schemas/Number64"}
         confirmed_ms: {$ref: "#/components/schemas/Number64", description: "When the holder signed `copy-deletion`"}
+    TracedParty:
+      type: object
+      required: [party, how, delivered, available, files_left_off, code, basis]
+      properties:
+        party: {type: string}
+        how: {type: array, items: {type: string}, description: "A holder's `basis`, `ordered`, `applicant`, `entrusted`, `processor`, `host`, `former-host` or `former-owner`"}
+        delivered: {type: array, items: {$ref: "#/components/schemas/TracedFile"}, description: "Up to 20 files whose delivery, download or processing is on the ledger"}
+        available: {type: array, items: {$ref: "#/components/schemas/TracedFile"}, description: "Up to 20 further files that it may have got without a record"}
+        files_left_off: {type: boolean}
+        code: {type: string, description: "`OK`, or why it may not use the file, or else the newest edition, now. /v1/rights gives the same answer"}
+        basis: {type: string, description: "The decisive grant, `OPEN` or `NONE`"}
+        until_ms: {$ref: "#/components/schemas/Number64", description: "The end of that grant's term"}
+    TracedFile:
+      type: object
+      required: [fingerprint, edition]
+      properties:
+        fingerprint: {$ref: "#/components/schemas/Hex32"}
+        edition: {type: integer, description: "0 for a file that is no edition"}
     TracedHolder:
       type: object
       required: [holder, grant, basis, from_ms, until_ms]

@@ -42,7 +42,7 @@ sanquan_cases(thorough 1
   member_keeps_its_key member_mirror mirror_limits mirror_upgrade missing_protections node_down notation notices old_vote_key
   open_business open_trades_upgrade overdue_complaints policy printed_examples private_words quorum_margin read_only refused_pin_is_remembered
   regions reloading renewal rest_calls restored_while_following sealed_cheating_buyer sealed_cheating_seller sealed_empty_file
-  provide_entrusted provide_in_rounds provide_inventory
+  provide_entrusted provide_in_rounds provide_inventory traced_parties
   renamed_and_recovered sealed_trade second_address sell sell_many sell_table sell_variations serve_changed_files serve_faulty_store
   serve_on_a_server serve_rebuilds_its_folder serve_with_a_spare service_down slow_clock sm_features start_script subscription
   tariff tls_key_in_token trade_oddities vote_key_in_token waits_are_named whole_calls whole_trade wrong_network

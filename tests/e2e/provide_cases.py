@@ -153,7 +153,7 @@ def provide_entrusted(bin_dir: str) -> None:
         for name, words in (("spots0.csv", ("spots0",)), ("later.csv", ("spots2",)), ("spots2.csv", ("spots2", "--edition", "1"))):
             trade.run(platform, "fetch", *words, "-o", name)
             expect(f"the platform has {name}", (trade.home(platform) / name).read_text() == (home / name).read_text())
-        expect("the owner sees that", "fetched 2 of 2 editions" in trade.run(OFFICE, "trace", "later.csv").stdout)
+        expect("the owner sees that", trade.run(OFFICE, "trace", "spots2").stdout.count("delivered: ") == 2)
 
         trade.run(OFFICE, "provide", "--asset", "spots1", "--share", "20%")
         expect("a new share keeps the minimum", (terms()[1]["basis_points"], "price_min" in terms()[1]) == (2000, True))
@@ -168,7 +168,7 @@ def provide_entrusted(bin_dir: str) -> None:
         expect("the effect comes first", "No paid licence" in trade.run(OFFICE, "provide", "--withdraw", "spots0", "--dry-run").stdout)
         expect("all end at once", len(trade.answer(OFFICE, "provide", "--entrust", "--withdraw-all")["assets"]) == 3)
         trade.refused("PROVISION_ENDED", platform, "fetch", "spots1", "-o", "late.csv")
-        expect("its copies stay in the trace", "fetched 2 of 2" in trade.run(OFFICE, "trace", "later.csv").stdout)
+        expect("its copies stay in the trace", trade.run(OFFICE, "trace", "later.csv").stdout.count("delivered: ") == 1)
 
 
 CASES = [provide_entrusted, provide_inventory, provide_in_rounds]

@@ -51,6 +51,18 @@ Status add_matches_unless_original(client::LedgerClient& ledger, bool is_member,
     return {};
 }
 
+Result<boost::json::object> load_trace(Context& context, client::LedgerClient& ledger,
+                                       const FoundAsset& found) {
+    const std::string target = "/v1/assets/" + found.code + "/trace";
+    if (!found.fingerprint.empty()) {
+        auto exact = get_indexed_page(context, ledger, target + "?content=" + found.fingerprint);
+        if (exact || exact.error().code != Code::kBadRequest) {  // older nodes lack the parameter
+            return exact;
+        }
+    }
+    return get_indexed_page(context, ledger, target);
+}
+
 Status run_trace(Context& context, const TraceFlags& flags) {
     RightQuestion question = flags.question;
     SANQUAN_TRY_ASSIGN(const Bytes salt,
@@ -65,13 +77,13 @@ Status run_trace(Context& context, const TraceFlags& flags) {
     }
     if (!question.holder.empty()) {
         question.asset = found.code;
+        question.content = question.edition == 0 ? found.fingerprint : "";
         if (question.edition == 0 && found.content) {
             question.edition = static_cast<std::uint32_t>(found.content->matches()[0].edition());
         }
         return prove_right(context, question);
     }
-    SANQUAN_TRY_ASSIGN(auto answer,
-                       get_indexed_page(context, ledger, "/v1/assets/" + found.code + "/trace"));
+    SANQUAN_TRY_ASSIGN(auto answer, load_trace(context, ledger, found));
     SANQUAN_TRY_ASSIGN(const auto trace, api::Trace::read(answer));
     if (!found.content) {
         SANQUAN_TRY(add_matches_unless_original(ledger, !question.as.empty(), found));
@@ -111,8 +123,8 @@ void add_trace_command(Subcommand& app, Context& context) {
         {"--edition", &question.edition,
          "The edition in question (default: the file's, or the newest)",
          "所问的版次（默认为该文件的版次或最新版次）", only_with("--holder")},
-        {"-o,--out", &question.out, "Save the proof as a page that verifies offline",
-         "将证明保存为可离线验证的网页", only_with("--holder")},
+        {"-o,--out", &question.out, "Sign the proof and save it as a page that verifies offline",
+         "签署证明，并保存为可离线验证的网页", only_with("--holder")},
     });
     on_call(command, context, [&context, flags] { return run_trace(context, *flags); });
 }

@@ -15,11 +15,14 @@
 #include "client/support/reader.h"
 #include "client/support/shell_word.h"
 #include "client/support/write_file.h"
+#include "client/trade/ledger.h"
 #include "ledger/base/number.h"
 #include "ledger/codec/canonical.h"
 #include "ledger/codec/state_asset.pb.h"
 #include "ledger/codec/state_market.pb.h"
+#include "ledger/codec/state_party.pb.h"
 #include "ledger/display/time_text.h"
+#include "ledger/model/delivery_keys.h"
 #include "ledger/model/edition_keys.h"
 #include "ledger/model/escrow_keys.h"
 #include "ledger/model/holding_keys.h"
@@ -34,20 +37,6 @@ namespace {
 constexpr std::size_t kGrantsEnclosedMax = 3;
 // A block with transactions is followed at once by the one that proves it. None follows an empty block.
 constexpr auto kSealingPatience = std::chrono::seconds(1);
-
-constexpr std::string_view kRightStyles = R"(<style>
-body { font-size: 14px; line-height: 1.5 }
-h1 { font-size: 1.6em; margin: 0; padding-bottom: .3em; border-bottom: 3px solid #12294a }
-h2 { font-size: 1.1em; margin: 1.1em 0 .3em }
-ul, ol, dl, p { margin: .5em 0 }
-dt, dd { padding-block: .2em }
-aside { margin-top: 1em; padding: .7em 1em .2em; border-width: 1px; break-inside: avoid }
-.yes, .no { font-size: 1.25em; font-weight: 600; margin-top: 1em; padding: .6em .8em; border-left: 5px solid #1d6b3c; background: #f4f6f8 }
-.no { border-color: #a32020 }
-@page { size: A4; margin: 14mm }
-@media print { body { font-size: 9pt; margin: 0; max-width: none } }
-</style>
-)";
 
 struct AskedMoment {
     std::uint64_t height = 0;
@@ -106,11 +95,11 @@ Result<std::vector<std::string>> ask_about_use(client::LedgerClient& ledger, Rig
     std::vector<api::WayToUse> ways;
     std::string cursor;
     do {
-        const std::string target =
-            fmt::format("/v1/rights?asset={}&holder={}&at={}&edition={}&time_ms={}{}{}",
-                        client::percent_encode(claim.asset), client::percent_encode(claim.holder),
-                        claim.height, claim.edition, claim.time_ms,
-                        cursor.empty() ? "" : "&cursor=", client::percent_encode(cursor));
+        const std::string target = fmt::format(
+            "/v1/rights?asset={}&holder={}&at={}&edition={}&time_ms={}{}{}{}{}",
+            client::percent_encode(claim.asset), client::percent_encode(claim.holder), claim.height,
+            claim.edition, claim.time_ms, claim.content.empty() ? "" : "&content=", claim.content,
+            cursor.empty() ? "" : "&cursor=", client::percent_encode(cursor));
         SANQUAN_TRY_ASSIGN(const auto page, api::RightsPage::read(get_page(ledger, target)));
         if (!page.has_use()) {
             return fail(Code::kUnsupported, "this node is too old; choose another with --node");
@@ -123,6 +112,11 @@ Result<std::vector<std::string>> ask_about_use(client::LedgerClient& ledger, Rig
         cursor = page.next_cursor();
     } while (!cursor.empty());
     std::ranges::stable_sort(ways, {}, distance_from_use);
+    // Another grant than today's may have been decisive then.
+    if (ways.empty() || ways.front().basis() != claim.basis) {
+        claim.basis = "NONE";
+        claim.term_ms = 0;
+    }
     if (!ways.empty()) {
         claim.code = ways.front().code();
         claim.basis = ways.front().basis();
@@ -136,6 +130,50 @@ Result<std::vector<std::string>> ask_about_use(client::LedgerClient& ledger, Rig
         }
     }
     return grants;
+}
+
+// Adds what the party's row of the trace says about its files and its term.
+Status add_traced_row(Context& context, client::LedgerClient& ledger, RightClaim& claim) {
+    const auto trace = api::Trace::read(
+        get_indexed_page(context, ledger,
+                         fmt::format("/v1/assets/{}/trace?party={}{}{}", claim.asset,
+                                     client::percent_encode(claim.holder),
+                                     claim.content.empty() ? "" : "&content=", claim.content)));
+    if (!trace && trace.error().code == Code::kBadRequest) {
+        // An older node knows only editions, so it cannot answer for any other file.
+        if (!claim.content.empty() && claim.edition == 0) {
+            return fail(Code::kUnsupported, "this node is too old; choose another with --node");
+        }
+        claim.content.clear();
+        return {};
+    }
+    SANQUAN_TRY(trace);
+    for (const auto& row : trace->asset().parties()) {
+        claim.basis = row.basis();
+        claim.term_ms = row.until_ms();
+        for (const auto& file : row.delivered()) {
+            claim.delivered.push_back(file.fingerprint());
+        }
+    }
+    return {};
+}
+
+Result<SignerVouchers> load_signer_vouchers(client::LedgerClient& ledger,
+                                            const trade::Member& member) {
+    const auto load = [&](const Bytes& key) {
+        return ask_patiently(
+            [&] { return ledger.get_file("/v1/proofs/state?key=" + client::percent_encode(key)); });
+    };
+    SignerVouchers vouchers;
+    SANQUAN_TRY_ASSIGN(vouchers.organisation, load(keys::organisation(member.id)));
+    SANQUAN_TRY_ASSIGN(const VerifiedFact named,
+                       verify_voucher(member.chain.id, vouchers.organisation));
+    const Bytes id = member.key->id().bytes();
+    wire::OrganisationRecord record;
+    const bool is_ordinary =
+        record.ParseFromString(named.value) && std::ranges::count(record.keys(), id) > 0;
+    SANQUAN_TRY_ASSIGN(vouchers.key, load(is_ordinary ? keys::key(id) : keys::delivery_key(id)));
+    return vouchers;
 }
 
 // SECURITY: a state proof shows the keys beside its own, and the key beside a holder's is the next customer's.
@@ -264,22 +302,30 @@ class RightEvidence {
     std::string html_;
 };
 
-std::string right_page(const Context& context, const RightClaim& claim, const RightReading& reading,
-                       const RightEvidence& evidence) {
-    const auto section = [&](std::string_view name, const std::vector<std::string>& lines) {
-        std::string html = html_element("h2", right_words(context, name)) + "<ul>\n";
-        for (const std::string& line : lines) {
-            html += html_element("li", line);
-        }
-        return html + "</ul>\n";
-    };
-    return page_opening(context, right_words(context, "title"), kRightStyles) +
-           html_element("p", reading.sentence, claim.code == "OK" ? "yes" : "no") +
-           html_element("p", reading.standing) + section("proven", reading.proven) +
-           section("unproven", reading.unproven) +
-           html_element("p", right_words(context, "limit")) +
-           voucher_notice(context, evidence.facts().front()) + right_claim_html(claim) +
-           evidence.html() + "</html>\n";
+// Also names the signer in `claim`.
+Status save_right_page(Context& context, client::LedgerClient& ledger,
+                       const RightQuestion& question, const RightEvidence& evidence,
+                       RightClaim& claim) {
+    SANQUAN_TRY_ASSIGN(const auto own,
+                       trade::connect_ledger(context, question.as, kSealingPatience));
+    const trade::Member& member = own->member();
+    SANQUAN_TRY_ASSIGN(const auto vouchers, load_signer_vouchers(ledger, member));
+    SANQUAN_TRY_ASSIGN(claim.signer, verify_signer(vouchers, [&](ByteView part) {
+                           return verify_voucher(member.chain.id, part);
+                       }));
+    SANQUAN_TRY_ASSIGN(const RightReading reading, read_right(context, claim, evidence.facts()));
+    Paper paper;
+    paper.title = right_words(context, "title");
+    paper.issuer = reading.issuer;
+    paper.date = time_text(context.ledger_time(), context.zone);
+    paper.conclusion = {reading.sentence, reading.standing};
+    paper.body = paper_list(right_words(context, "proven"), reading.proven) +
+                 paper_list(reading.unproven_title, reading.unproven) +
+                 html_element("p", right_words(context, "limit"));
+    const std::string page = voucher_paper(context, paper, evidence.facts().front()) +
+                             right_claim_html(claim) + evidence.html();
+    SANQUAN_TRY_ASSIGN(const auto file, seal_paper(page, vouchers, member.chain.id, *member.key));
+    return replace_file(question.out, file);
 }
 
 }  // namespace
@@ -291,15 +337,16 @@ Result<std::string> provable_height(Context& context, client::LedgerClient& ledg
 }
 
 std::string right_reading_text(const Context& context, const RightReading& reading) {
-    const auto section = [&](std::string_view name, const std::vector<std::string>& lines) {
-        std::string text = '\n' + right_words(context, name) + '\n';
+    const auto section = [](const std::string& title, const std::vector<std::string>& lines) {
+        std::string text = '\n' + title + '\n';
         for (const std::string& line : lines) {
             text += fmt::format("  {}\n", line);
         }
         return text;
     };
     return fmt::format("{}\n{}\n{}{}\n{}\n", reading.sentence, reading.standing,
-                       section("proven", reading.proven), section("unproven", reading.unproven),
+                       section(right_words(context, "proven"), reading.proven),
+                       section(reading.unproven_title, reading.unproven),
                        right_words(context, "limit"));
 }
 
@@ -312,6 +359,10 @@ boost::json::object right_reading_json(const RightClaim& claim, const RightReadi
             {"claimed",
              boost::json::object{
                  {"could_use", claim.code == "OK"}, {"code", claim.code}, {"basis", claim.basis}}},
+            {"content", claim.content},
+            {"delivered", boost::json::array(claim.delivered.begin(), claim.delivered.end())},
+            {"signed", claim.signer.has_value()},
+            {"signer", claim.signer ? claim.signer->id : ""},
             {"supported", reading.is_supported},
             {"sentence", reading.sentence},
             {"proven", boost::json::array(reading.proven.begin(), reading.proven.end())},
@@ -330,6 +381,8 @@ Status prove_right(Context& context, const RightQuestion& question) {
     claim.edition = question.edition;
     claim.height = moment.height;
     claim.time_ms = moment.time_ms;
+    claim.content = question.content;
+    SANQUAN_TRY(add_traced_row(context, ledger, claim));
     RightClaim newest = claim;
     SANQUAN_TRY_ASSIGN(const auto grants, ask_about_use(ledger, claim));
     if (moment.is_before_head) {
@@ -343,13 +396,16 @@ Status prove_right(Context& context, const RightQuestion& question) {
     }
     RightEvidence evidence(ledger, chain.id, claim);
     SANQUAN_TRY(evidence.gather(grants));
+    if (!question.out.empty()) {
+        SANQUAN_TRY(save_right_page(context, ledger, question, evidence, claim));
+    }
     SANQUAN_TRY_ASSIGN(const RightReading reading, read_right(context, claim, evidence.facts()));
     boost::json::object body{{"right", right_reading_json(claim, reading)}};
     std::string text = right_reading_text(context, reading);
     if (!question.out.empty()) {
-        SANQUAN_TRY(replace_file(question.out, right_page(context, claim, reading, evidence)));
         body["file"] = question.out;
-        text += context.say("\nAnyone can check it offline:\n", "\n任何人可离线验证：\n") +
+        text += context.say("\nSigned and saved. Anyone can check it offline:\n",
+                            "\n已签署并保存。任何人可离线验证：\n") +
                 fmt::format("  sanquan verify {} --genesis-digest {}\n", shell_word(question.out),
                             chain.id.hex());
     }

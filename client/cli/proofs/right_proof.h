@@ -16,11 +16,13 @@ struct RightQuestion {
     std::string holder;         // an alias or an id
     std::string at;             // a date, a time or a height; empty: now
     std::uint32_t edition = 0;  // 0: the newest then
+    std::string
+        content;  // a fingerprint, to ask about exactly that file; `edition` then serves only older nodes
     std::string as;
     std::string out;  // empty: only print the answer
 };
 
-// Prints the answer and writes the page. "It could not" is an answer, not a failure.
+// Prints the answer and writes the page, sealed with the key of `as`. "It could not" is an answer, not a failure.
 Status prove_right(Context& context, const RightQuestion& question);
 
 // A height stays as it is. A time or the end of a date becomes the last provable height before it.

@@ -29,6 +29,7 @@ namespace sanquan::cli {
 namespace {
 
 constexpr std::string_view kRightAttribute = "data-right=\"";
+constexpr std::string_view kFilesAttribute = "data-files=\"";
 constexpr std::size_t kRightClaimBytesMax = 65'536;
 
 class RightReader {
@@ -45,6 +46,7 @@ class RightReader {
                 read_grant(fact.key);
             }
         }
+        read_signer();
         if (is_contradicted_) {
             return fail(Code::kProofInvalid,
                         context_.say("the enclosed records contradict the file's conclusion",
@@ -52,8 +54,11 @@ class RightReader {
         }
         read_nodes_word();
         reading_.sentence = sentence();
-        reading_.standing = right_words(
-            context_, reading_.is_supported ? "supported" : "unsupported", {when(proven_ms)});
+        const std::string whose = claim_.signer ? "signed_" : "";
+        reading_.standing =
+            right_words(context_, whose + (reading_.is_supported ? "supported" : "unsupported"),
+                        {when(proven_ms)});
+        reading_.unproven_title = right_words(context_, whose + "unproven");
         return reading_;
     }
 
@@ -113,6 +118,20 @@ class RightReader {
         return is_last ? claim_.time_ms : block_ms.value_or(0);
     }
 
+    void read_signer() {
+        if (const auto& signer = claim_.signer) {
+            // SECURITY: with an older voucher, a revoked key could speak about later blocks.
+            is_contradicted_ |= signer->basis.height.value < claim_.height;
+            prove(signer->is_limited ? "signed_limited_key" : "signed_key",
+                  {signer->key.id().hex(), when(signer->basis.time.value)});
+            reading_.issuer = named(signer->name, signer->id);
+        }
+    }
+
+    [[nodiscard]] bool is_other_file(const Bytes& content) const {
+        return !claim_.content.empty() && claim_.content != to_hex(content);
+    }
+
     void read_data() {
         const Bytes key = keys::asset(claim_.asset);
         const auto asset = held<wire::AssetRecord>(key);
@@ -135,6 +154,7 @@ class RightReader {
         if (const auto edition = held<wire::EditionRecord>(
                 keys::edition(claim_.asset, static_cast<std::uint32_t>(claim_.edition)))) {
             prove("edition", {std::to_string(edition->number()), to_hex(edition->content())});
+            is_contradicted_ |= is_other_file(edition->content());
             is_contradicted_ |= says_yes() && edition->status() != wire::EDITION_PUBLISHED;
             if (edition->status() == wire::EDITION_STOPPED) {
                 prove("edition_stop", {when(edition->stop().time_ms())});
@@ -178,6 +198,7 @@ class RightReader {
         prove(grant->revoked_ms() != 0 ? "revoked" : "not_revoked", {when(grant->revoked_ms())});
         read_payments(grant->order());
         if (key == keys::grant(claim_.basis)) {
+            is_operator_ = says_yes() && grant->right() == wire::OPERATION_MANAGEMENT;
             const std::string_view own = code_by_record(*grant);
             const bool has_gained = own == "GRANT_EXPIRED" && claim_.time_ms < claim_.until_ms;
             is_contradicted_ |= says_yes() && own != "OK" && !has_gained;
@@ -195,7 +216,9 @@ class RightReader {
         if (claim_.time_ms >= grant.valid_until_ms()) {
             return "GRANT_EXPIRED";
         }
-        return std::ranges::count(grant.actions(), wire::USE) > 0 ? "OK" : "ACTION_NOT_OF_RIGHT";
+        return is_operator_ || std::ranges::count(grant.actions(), wire::USE) > 0
+                   ? "OK"
+                   : "ACTION_NOT_OF_RIGHT";
     }
 
     void read_payments(const std::string& id) {
@@ -222,6 +245,12 @@ class RightReader {
         }
         if (claim_.until_ms != 0) {
             allege("gained", {when(claim_.until_ms)});
+        }
+        if (claim_.term_ms != 0 && !held<wire::GrantRecord>(keys::grant(claim_.basis))) {
+            allege("term", {when(claim_.term_ms)});
+        }
+        for (const std::string& fingerprint : claim_.delivered) {
+            allege("delivered", {fingerprint});
         }
         if (claim_.grants_left_out != 0) {
             allege("others", {std::to_string(claim_.grants_left_out)});
@@ -251,9 +280,16 @@ class RightReader {
         std::string data = named(dataset ? dataset->dataset().title() : wire::Text(), claim_.asset);
         if (claim_.edition != 0) {
             data = right_words(context_, "subject", {data, std::to_string(claim_.edition)});
+        } else if (!claim_.content.empty()) {
+            data = right_words(context_, "file", {data, claim_.content});
         }
-        const std::string way = claim_.basis.starts_with("G-") ? "GRANT" : claim_.basis;
-        std::string reason = right_words(context_, says_yes() ? way : claim_.code);
+        const std::string by_grant = is_operator_ ? "OPERATOR" : "GRANT";
+        const std::string way = claim_.basis.starts_with("G-") ? by_grant : claim_.basis;
+        std::string reason =
+            claim_.content.empty() ? "" : right_words(context_, "file_" + claim_.code);
+        if (reason.empty()) {
+            reason = right_words(context_, says_yes() ? way : claim_.code);
+        }
         if (reason.empty()) {
             const auto code = find_code(claim_.code);
             reason =
@@ -272,7 +308,37 @@ class RightReader {
     RightReading reading_;
     bool is_contradicted_ = false;
     bool is_stopped_ = false;
+    bool is_operator_ = false;  // the rules give it the file without the action USE
 };
+
+bool is_claimed_fingerprint(const std::string& hex) {
+    return hex.size() == 2 * kDigestBytes &&
+           hex.find_first_not_of("0123456789abcdef") == std::string::npos;
+}
+
+// Earlier proofs lack this attribute.
+Status read_claimed_files(ByteView page, RightClaim& claim) {
+    const auto at = page.find(kFilesAttribute);
+    if (at == ByteView::npos) {
+        return {};
+    }
+    page.remove_prefix(at + kFilesAttribute.size());
+    if (page.find('"') > kRightClaimBytesMax) {
+        return fail(Code::kBadEncoding);
+    }
+    std::istringstream words{std::string(page.substr(0, page.find('"')))};
+    words >> claim.content >> claim.term_ms;
+    while (words.good()) {
+        words >> claim.delivered.emplace_back();
+    }
+    if (words.fail()) {
+        return fail(Code::kBadEncoding);
+    }
+    if (claim.content == "-") {
+        claim.content.clear();
+    }
+    return {};
+}
 
 bool is_well_formed(const RightClaim& claim) {
     const bool names_grant =
@@ -281,6 +347,8 @@ bool is_well_formed(const RightClaim& claim) {
     return parse_asset_code(claim.asset) && check_organisation_id(claim.holder) &&
            claim.code.find_first_not_of("ABCDEFGHIJKLMNOPQRSTUVWXYZ_") == std::string::npos &&
            claim.edition <= UINT32_MAX &&
+           (claim.content.empty() || is_claimed_fingerprint(claim.content)) &&
+           std::ranges::all_of(claim.delivered, is_claimed_fingerprint) &&
            (names_grant || claim.basis == "OWNER" || claim.basis == "OPEN" ||
             (claim.basis == "NONE" && claim.code == "NO_RIGHT"));
 }
@@ -293,20 +361,25 @@ std::string right_claim_html(const RightClaim& claim) {
     std::vector numbers{claim.edition,  claim.height,          claim.time_ms,
                         claim.until_ms, claim.grants_left_out, claim.hidden_records};
     numbers.insert(numbers.end(), claim.stops_ms.begin(), claim.stops_ms.end());
-    return fmt::format("<div hidden {}1 {} {} {} {} {}\"></div>\n", kRightAttribute, claim.asset,
-                       claim.holder, claim.code, claim.basis, fmt::join(numbers, " "));
+    std::vector<std::string> files{claim.content.empty() ? "-" : claim.content,
+                                   std::to_string(claim.term_ms)};
+    files.insert(files.end(), claim.delivered.begin(), claim.delivered.end());
+    return fmt::format("<div hidden {}1 {} {} {} {} {}\" {}{}\"></div>\n", kRightAttribute,
+                       claim.asset, claim.holder, claim.code, claim.basis, fmt::join(numbers, " "),
+                       kFilesAttribute, fmt::join(files, " "));
 }
 
 Result<RightClaim> read_right_claim(ByteView page) {
     if (!is_right_proof(page)) {
         return fail(Code::kBadEncoding);
     }
+    RightClaim claim;
+    SANQUAN_TRY(read_claimed_files(page, claim));
     page.remove_prefix(page.find(kRightAttribute) + kRightAttribute.size());
     if (page.find('"') > kRightClaimBytesMax) {
         return fail(Code::kBadEncoding);
     }
     std::istringstream words{std::string(page.substr(0, page.find('"')))};
-    RightClaim claim;
     std::string format;
     words >> format >> claim.asset >> claim.holder >> claim.code >> claim.basis >> claim.edition >>
         claim.height >> claim.time_ms >> claim.until_ms >> claim.grants_left_out >>

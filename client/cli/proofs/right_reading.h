@@ -4,16 +4,18 @@
 #pragma once
 
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
 
+#include "client/cli/proofs/paper_seal.h"
 #include "client/cli/shell/command.h"
 #include "ledger/proof/voucher.h"
 
 namespace sanquan::cli {
 
-// The question and a node's answer. Nobody signs it.
+// The question and a node's answer.
 struct RightClaim {
     std::string asset;
     std::string holder;
@@ -26,6 +28,11 @@ struct RightClaim {
     std::uint64_t grants_left_out = 0;
     std::uint64_t hidden_records = 0;
     std::vector<std::uint64_t> stops_ms;  // pairs of beginning and end
+    std::string content;                  // the fingerprint, if the question is about a file
+    std::uint64_t term_ms =
+        0;  // the end of the decisive grant; this and the next come from the party's row of the trace
+    std::vector<std::string> delivered;
+    std::optional<PaperSigner> signer;
 };
 
 struct RightReading {
@@ -34,6 +41,8 @@ struct RightReading {
     std::string standing;       // says so in words
     std::vector<std::string> proven;
     std::vector<std::string> unproven;
+    std::string unproven_title;  // says whose word that is
+    std::string issuer;          // the signer's name and id; empty without one
 };
 
 bool is_right_proof(ByteView page);

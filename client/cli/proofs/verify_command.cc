@@ -450,19 +450,27 @@ Status verify_one(Context& context, const Trusted& trusted, const std::string& f
 }
 
 Status show_verified_right(Context& context, const Trusted& trusted, const std::string& file,
-                           const Bytes& page, const std::vector<Bytes>& vouchers) {
-    SANQUAN_TRY_ASSIGN(const RightClaim claim, read_right_claim(page));
+                           const Bytes& page, const std::optional<PaperSigner>& signer) {
+    SANQUAN_TRY_ASSIGN(const auto vouchers, enclosed_vouchers(page));
+    SANQUAN_TRY_ASSIGN(RightClaim claim, read_right_claim(page));
+    claim.signer = signer;
     std::vector<VerifiedFact> facts;
     for (const Bytes& voucher : vouchers) {
         SANQUAN_TRY_ASSIGN(VerifiedFact fact, trusted.check(voucher));
         facts.push_back(std::move(fact));
     }
     SANQUAN_TRY_ASSIGN(const RightReading reading, read_right(context, claim, facts));
+    if (signer) {
+        facts.push_back(signer->basis);
+    }
     const auto basis = std::ranges::max_element(facts, {}, &VerifiedFact::certified_height);
     show(context, verified_json(file, "right", right_reading_json(claim, reading), *basis),
-         paint(context, reading.is_supported ? 'g' : 'y',
-               context.say("RECORDS VERIFIED  {0}", "记录验证通过：{0}", plain_name(file))) +
-             '\n' + right_reading_text(context, reading) + assumptions_text(context, *basis));
+         paint(context, signer && reading.is_supported ? 'g' : 'y',
+               signer ? context.say("VERIFIED  {0}", "验证通过：{0}", plain_name(file))
+                      : context.say("UNSIGNED, ONLY ITS RECORDS VERIFIED  {0}",
+                                    "未签署，仅记录验证通过：{0}", plain_name(file))) +
+             '\n' + right_words(context, signer ? "signed" : "unsigned", {reading.issuer}) + '\n' +
+             right_reading_text(context, reading) + assumptions_text(context, *basis));
     return {};
 }
 
@@ -487,11 +495,22 @@ Status verify_cover_sheet(Context& context, const Trusted& trusted, const std::s
                     "本页未附凭证，没有可验证的内容。余额为零的月度账单可能不附凭证，可请审计方出"
                     "具")));
     }
-    std::cerr << context.say(
-        "Only the enclosed vouchers are checked, not the text of the cover sheet.\n",
-        "仅验证文件内的凭证，封面上的文字不在验证范围内。\n");
+    auto signer = verify_paper_seal(page, [&](ByteView part) { return trusted.check(part); });
+    if (!signer) {
+        if (signer.error().context.empty()) {
+            signer.error().context = context.say(
+                "this is not the proof that was signed: something was changed, added or removed",
+                "证明与签署时不一致：内容已被改动、增加或删除");
+        }
+        return refuse(refuse_file(context, trusted, file, page, signer.error()));
+    }
+    if (!*signer || !is_right_proof(page)) {
+        std::cerr << context.say(
+            "Only the enclosed vouchers are checked, not the text of the cover sheet.\n",
+            "仅验证文件内的凭证，封面上的文字不在验证范围内。\n");
+    }
     if (is_right_proof(page)) {
-        const Status shown = show_verified_right(context, trusted, file, page, *vouchers);
+        const Status shown = show_verified_right(context, trusted, file, page, *signer);
         return shown ? shown : refuse(refuse_file(context, trusted, file, page, shown.error()));
     }
     for (const Bytes& voucher : *vouchers) {

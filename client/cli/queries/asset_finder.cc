@@ -6,6 +6,7 @@
 #include <filesystem>
 #include <set>
 
+#include "client/cli/queries/known_salts.h"
 #include "client/cli/shell/record_text.h"
 #include "client/support/answer.h"
 #include "client/support/file_digest.h"
@@ -44,13 +45,16 @@ class AssetFinder {
                                    : *assets_.begin();  // the node says what is wrong with a code
         }
         if (assets_.empty()) {
-            return fail(
-                Code::kNotFound,
-                context_.say("{0} leads to no asset that you may see; ask with --as ORG as "
-                             "a party or an auditor. A file matches only if every byte is the same",
-                             "{0}：未找到可查看的资产；请用 --as "
-                             "以当事方或审计方身份查询。文件须逐字节相同才能匹配",
-                             subject));
+            return fail(Code::kNotFound,
+                        context_.say(
+                            "{0} leads to no asset that you may see; ask with --as ORG as "
+                            "a party or an auditor. A file matches only if every byte is the same. "
+                            "Personal data that was registered on another computer needs: sanquan "
+                            "trace FILE --salt HEX",
+                            "{0}：未找到可查看的资产；请用 --as "
+                            "以当事方或审计方身份查询。文件须逐字节相同才能匹配。"
+                            "在其他计算机上登记的个人数据，请运行：sanquan trace 文件 --salt 盐值",
+                            subject));
         }
         if (assets_.size() == 1) {
             return *assets_.begin();
@@ -64,6 +68,7 @@ class AssetFinder {
     }
 
     std::optional<api::ContentMatches> content;
+    std::string fingerprint;
 
   private:
     Status by_id(const std::string& id) {
@@ -86,6 +91,7 @@ class AssetFinder {
 
     // Titles come first and deliveries next, because anybody can register somebody else's digest.
     Status by_digest(const std::string& digest) {
+        fingerprint = digest;
         auto found = api::ContentMatches::read(get_page(ledger_, "/v1/contents/" + digest));
         if (!found && found.error().code != Code::kNotFound) {  // older nodes lack the route
             return tl::unexpected(found.error());
@@ -124,8 +130,15 @@ class AssetFinder {
                 return by_voucher(*fact);
             }
         }
-        SANQUAN_TRY_ASSIGN(const std::string digest, load_file_digest(context_, file, salt));
-        return by_digest(digest);
+        for (const Bytes& one :
+             salt.empty() ? load_likely_salts(context_, file) : std::vector{Bytes(salt)}) {
+            SANQUAN_TRY_ASSIGN(const std::string digest, load_file_digest(context_, file, one));
+            SANQUAN_TRY(by_digest(digest));
+            if (!assets_.empty()) {
+                break;
+            }
+        }
+        return {};
     }
 
     Status by_voucher(const VerifiedFact& fact) {
@@ -154,7 +167,7 @@ Result<FoundAsset> find_meant_asset(Context& context, client::LedgerClient& ledg
                                     const std::string& subject, bool is_member, ByteView salt) {
     AssetFinder finder(context, ledger, is_member);
     SANQUAN_TRY_ASSIGN(const std::string code, finder.find(subject, salt));
-    return FoundAsset{code, finder.content};
+    return FoundAsset{code, finder.content, finder.fingerprint};
 }
 
 }  // namespace sanquan::cli

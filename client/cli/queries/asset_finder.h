@@ -13,6 +13,7 @@ namespace sanquan::cli {
 struct FoundAsset {
     std::string code;
     std::optional<api::ContentMatches> content = {};  // its first match is the asset
+    std::string fingerprint = {};  // if the subject is a data file or its fingerprint
 };
 
 // `subject` is a data file or its fingerprint, an asset's code, an order, a grant, or a voucher's number or file.

@@ -5,14 +5,19 @@
 #include <utility>
 #include <vector>
 
+#include "client/cli/proofs/right_reading.h"
 #include "client/cli/shell/record_text.h"
 #include "client/support/money_text.h"
 #include "client/support/visible.h"
+#include "ledger/display/time_text.h"
 
 namespace sanquan::cli {
 namespace {
 
 using TraceRows = std::vector<std::vector<std::string>>;
+
+constexpr std::size_t kShortFingerprintDigits = 12;
+constexpr std::size_t kPartyFileLines = 3;
 
 struct TraceScreen {
     const Context& context;
@@ -50,9 +55,12 @@ struct TraceScreen {
             return count == 0 ? "" : table(context, rows);
         }
         rows.resize(rows_max + 1);
-        return table(context, rows) + context.say("Add --all to see {0} more.\n",
-                                                  "另有 {0} 条，加上 --all 可查看。\n",
-                                                  count - rows_max);
+        return table(context, rows) + more_rows(count);
+    }
+
+    [[nodiscard]] std::string more_rows(std::size_t count) const {
+        return context.say("Add --all to see {0} more.\n", "另有 {0} 条，加上 --all 可查看。\n",
+                           count - rows_max);
     }
 
     [[nodiscard]] std::string match(const api::ContentMatch& one) const {
@@ -87,14 +95,6 @@ struct TraceScreen {
                          "{1} 已将该数据登记为 {0}，尚未取得证书。\n", name, who);
     }
 
-    [[nodiscard]] std::string basis(const api::TracedHolder& holder) const {
-        if (holder.has_owners_basis_points()) {
-            return context.say("operator, owes {0}%", "运营方，应分成 {0}%",
-                               decimal_text(std::to_string(holder.owners_basis_points()), 2));
-        }
-        return basis_word(holder.basis());
-    }
-
     [[nodiscard]] std::string price(const api::TracedDeal& deal) const {
         const std::string kind = deal.kind();
         if (kind == "free" || kind == "cancelled" || kind == "exchange" ||
@@ -105,59 +105,113 @@ struct TraceScreen {
     }
 
     [[nodiscard]] std::string basis_word(const std::string& word) const {
-        return word == "paid"        ? context.say("paid", "付费")
-               : word == "free"      ? context.say("free", "无偿")
-               : word == "per-use"   ? context.say("pays per use", "按次付费")
-               : word == "refunded"  ? context.say("refunded in full", "已全额退款")
-               : word == "exchange"  ? context.say("in exchange", "交换取得")
-               : word == "cancelled" ? context.say("cancelled", "已取消")
-               : word == "operator"  ? context.say("operator", "运营方")
-                                     : visible(word);
+        const std::string known = right_words(context, "how_" + word);
+        return known.empty() ? visible(word) : known;
     }
 
-    [[nodiscard]] std::string fetched(const api::TracedHolder& one, std::uint64_t editions) const {
-        const auto numbers = one.fetched_editions();
-        std::string text =
-            one.entrusted()
-                ? context.say("  It is entrusted to {0}, which can fetch every edition.\n",
-                              "  已授权 {0} 运营，该方可获取全部版次。\n", party(one.holder()))
-                : "";
-        if (!numbers.empty()) {
-            text += context.say("  {0} has fetched {1} of {2} editions, up to edition {3}.\n",
-                                "  {0} 已获取 {2} 个版次中的 {1} 个，最新为第 {3} 版。\n",
-                                party(one.holder()), numbers.size(), editions, numbers.back());
+    [[nodiscard]] std::string how(const api::TracedAsset& asset,
+                                  const api::TracedParty& one) const {
+        std::string text;
+        for (const std::string& word : one.how()) {
+            text.append(text.empty() ? "" : context.say(", ", "，")).append(basis_word(word));
+        }
+        for (const auto& holder : asset.holders()) {
+            if (holder.holder() == one.party() && holder.has_owners_basis_points()) {
+                return context.say("{0}, owes {1}%", "{0}，应分成 {1}%", text,
+                                   decimal_text(std::to_string(holder.owners_basis_points()), 2));
+            }
         }
         return text;
     }
 
-    [[nodiscard]] std::string holders(const api::TracedAsset& asset) const {
-        TraceRows rows{{context.say("holder", "持有方"), context.say("how", "取得方式"),
-                        context.say("newest edition", "最新版次"),
-                        context.say("until", "有效期至")}};
-        for (const auto& one : asset.holders()) {
-            std::string until = one.until_ms() == UINT64_MAX
-                                    ? context.say("awaits a decision", "待裁定")
-                                    : field("until_ms", std::to_string(one.until_ms()));
-            if (one.has_blocked_by()) {
-                until = context.say("{0}, not usable now: {1}", "{0}，当前不可用：{1}", until,
-                                    visible(one.blocked_by()));
+    [[nodiscard]] std::string right_now(const std::string& code, std::uint64_t until_ms) const {
+        const std::string day = until_ms == UINT64_MAX ? right_words(context, "undecided")
+                                                       : date_text({until_ms}, context.zone);
+        const std::string known = right_words(context, "now_" + code, {day});
+        return known.empty() ? context.say("not usable now: {0}", "当前不可用：{0}", visible(code))
+                             : known;
+    }
+
+    // A line for each file: the delivered ones first, and of each kind the newest.
+    [[nodiscard]] std::vector<std::string> files(const api::TracedParty& one) const {
+        std::vector<std::string> lines;
+        for (const bool is_delivered : {false, true}) {
+            for (const auto& file : is_delivered ? one.delivered() : one.available()) {
+                std::string name = visible(file.fingerprint().substr(
+                    0, rows_max == SIZE_MAX ? SIZE_MAX : kShortFingerprintDigits));
+                if (file.edition() != 0) {
+                    name = right_words(context, "files_edition",
+                                       {name, std::to_string(file.edition())});
+                }
+                lines.push_back(right_words(
+                    context, is_delivered ? "files_delivered" : "files_available", {name}));
             }
-            rows.push_back({party(one.holder()), basis(one),
-                            one.has_newest_edition() ? std::to_string(one.newest_edition()) : "",
-                            until});
         }
-        std::string text = named(asset.title(), asset.code()) + "\n" + first_rows(std::move(rows));
-        for (const auto& one : asset.holders()) {
-            text += fetched(one, asset.editions());
+        std::ranges::reverse(lines);
+        if (rows_max != SIZE_MAX && lines.size() > kPartyFileLines) {
+            lines.resize(kPartyFileLines);
+            lines.emplace_back(context.say("more with --all", "加 --all 查看更多"));
+        } else if (one.files_left_off()) {
+            lines.emplace_back(context.say("and older files", "另有更早的文件"));
+        } else if (lines.empty()) {
+            lines.push_back(right_words(context, "files_none"));
         }
+        return lines;
+    }
+
+    [[nodiscard]] std::string parties(const api::TracedAsset& asset) const {
+        TraceRows rows{{context.say("party", "机构"), context.say("how", "取得方式"),
+                        context.say("files", "文件"), context.say("present right", "当前权利")}};
+        std::string note;
+        const auto all = asset.parties();
+        for (std::size_t index = 0; index < std::min(all.size(), rows_max); ++index) {
+            const auto one = all[index];
+            std::string code = one.code() == "OK" && one.basis() == "OPEN" ? "OPEN" : one.code();
+            if (asset.has_content() && code == "EDITION_NOT_INCLUDED") {
+                code = "other_file";
+            }
+            const auto lines = files(one);
+            rows.push_back({party(one.party()), how(asset, one), lines.front(),
+                            right_now(code, one.until_ms())});
+            for (std::size_t line = 1; line < lines.size(); ++line) {
+                rows.push_back({"", "", lines[line], ""});
+            }
+            if (!one.available().empty()) {
+                note = "  " + right_words(context, "files_note") + "\n";
+            }
+        }
+        if (all.size() > rows_max) {
+            note += more_rows(all.size());
+        }
+        // An older node lists only the rights that have not ended.
+        if (!asset.has_parties_left_off()) {
+            for (const auto& one : asset.holders()) {
+                rows.push_back(
+                    {party(one.holder()), basis_word(one.basis()),
+                     context.say("unknown to this node", "该节点无法提供"),
+                     right_now(one.has_blocked_by() ? one.blocked_by() : "OK", one.until_ms())});
+            }
+        }
+        const std::string scope =
+            asset.has_content()
+                ? right_words(context, "files_exact",
+                              {visible(asset.content().substr(0, kShortFingerprintDigits))}) +
+                      "\n"
+                : "";
+        return rows.size() == 1 ? "" : scope + table(context, rows) + note;
+    }
+
+    [[nodiscard]] std::string holders(const api::TracedAsset& asset) const {
+        std::string text = named(asset.title(), asset.code()) + "\n" + parties(asset);
         if (asset.holders_hidden()) {
             text += context.say("  Whether others hold it is hidden from you.\n",
                                 "  其他持有方的情况对贵方不可见。\n");
-        } else if (asset.holders_left_off()) {
-            text +=
-                context.say("  Older rights are left out: sanquan right list {0}\n",
-                            "  更早的授权未列出：sanquan right list {0}\n", visible(asset.code()));
-        } else if (asset.holders().empty()) {
+        } else if (asset.holders_left_off() || asset.parties_left_off()) {
+            text += context.say(
+                "  Some parties may be missing. For all rights: sanquan right list {0}\n",
+                "  所列机构可能不全。查看全部授权：sanquan right list {0}\n",
+                visible(asset.code()));
+        } else if (asset.holders().empty() && asset.parties().empty()) {
             text += context.say("  Only its owners hold a right to it.\n",
                                 "  除所有权人外，无人持有其权利。\n");
         }

@@ -121,7 +121,7 @@ test('the office sees its income, and that the platform has its file', async () 
   await bureau.follow('查看衍生产品与收益');
   assert.equal(await bureau.page.locator('[data-sum=received]').innerText(), '¥75.00');
   await read(bureau, 'trace');
-  await bureau.sees('已取得第 1 版');
+  await bureau.sees('已交付：');
 });
 
 test('a provider confirms a desensitised product of one source in its inbox', async () => {

@@ -427,7 +427,7 @@ void add_asset_routes(Router& router, const RouteContextPtr& context) {
     router.add(
         {"GET",
          "/v1/assets/{code}/trace",
-         {},
+         {"content", "party"},
          public_list(router, context, [context](const Call& call, const MaybeViewer& viewer) {
              return trace_answer(context->ledger, context->indexes->history(),
                                  context->indexes->subjects(), call, viewer);

@@ -351,6 +351,9 @@ Result<std::size_t> add_use(const RightsQuestion& question, const ReadView& view
         return fail(Code::kBadRequest, "edition: write a number, and give a holder's id with it");
     }
     UseQuestion use{question.asset, question.holder, *edition, {}};
+    if (const auto content = question.call.parameter("content")) {
+        SANQUAN_TRY_ASSIGN(use.content, parse_content(*content));
+    }
     for (const json::value& grant : body.at("grants").as_array()) {
         use.grants.emplace_back(grant.at("id").as_string());
     }
@@ -449,7 +452,7 @@ void add_party_routes(Router& router, const RouteContextPtr& context) {
                member_read(context, for_member(&show_balances)));
     router.add({"GET",
                 "/v1/rights",
-                {"asset", "holder", "at", "cursor", "edition", "time_ms"},
+                {"asset", "holder", "at", "cursor", "edition", "time_ms", "content"},
                 member_list(router, context, for_member(&show_rights))});
 }
 

@@ -18,6 +18,7 @@
 #include "node/gateway/http/problem.h"
 #include "node/gateway/views/asset_access.h"
 #include "node/gateway/views/readable_records.h"
+#include "node/gateway/views/use_view.h"
 #include "node/index/candidates.h"
 #include "node/index/catalogue_entry.h"
 
@@ -26,7 +27,6 @@ namespace {
 
 namespace json = boost::json;
 
-constexpr std::size_t kFingerprintBytes = 32;
 // BOUND: of the search for mere registrations. Those who have a title are found by key.
 constexpr std::size_t kContentMatchesMax = 100;
 
@@ -54,10 +54,8 @@ MatchRank rank_of_match(const ReadView& view, const contracts::Context& now,
 
 void add_matching_edition(const ReadView& view, const std::string& code, ByteView digest,
                           json::object& shown) {
-    const std::uint32_t number = std::max(1U, contracts::edition_with(view, code, digest));
-    const auto edition = contracts::find_edition(view, code, number);
-    if (edition && edition->content() == digest) {
-        shown["edition"] = number;
+    if (const auto edition = edition_of_content(view, code, digest)) {
+        shown["edition"] = edition->number();
         shown["date"] = edition->date();
         shown["edition_status"] = wire::EditionStatus_Name(edition->status());
     }
@@ -90,10 +88,8 @@ Status add_registrations_of(const LedgerService& ledger, SubjectIndex& index, co
 
 Result<Answer> content_matches(const LedgerService& ledger, SubjectIndex& index, const Call& call,
                                const MaybeViewer& viewer) {
-    const auto digest = from_hex(call.value("digest"));
-    if (!digest || digest->size() != kFingerprintBytes) {
-        return fail(Code::kBadRequest, "digest: write 64 hexadecimal digits");
-    }
+    const auto digest = parse_content(call.value("digest"));
+    SANQUAN_TRY(digest);
     std::vector<std::string> codes;
     for (const auto& holder : contracts::holders_of(*ledger.state().view, *digest)) {
         codes.push_back(holder.asset());

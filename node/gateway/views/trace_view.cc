@@ -22,6 +22,8 @@
 #include "node/gateway/views/reader_rows.h"
 #include "node/gateway/views/report_source.h"
 #include "node/gateway/views/trace_holders.h"
+#include "node/gateway/views/trace_parties.h"
+#include "node/gateway/views/use_view.h"
 #include "node/reports/deals/deal_tables.h"
 #include "node/reports/owner_notices.h"
 
@@ -119,12 +121,14 @@ std::string traced_kind(const ReadView& state, const deals::Deal& deal) {
                  : deals::way_cell(deal.way).text;
 }
 
-void add_traced_deals(const reports::Source& source, const TracedStake& stake, json::object& body) {
+// Returns all the deals, also those that it leaves off.
+std::vector<deals::Deal> add_traced_deals(const reports::Source& source, const TracedStake& stake,
+                                          json::object& body) {
     auto found = deals::find_deals(source, {.asset = stake.asset, .with_products = true});
     if (!found) {
         // Owners and holders come from the state, so a pruned node still tells them.
         body["deals_unknown"] = text(found.error().code);
-        return;
+        return {};
     }
     // Operators stand among the holders.
     std::erase_if(*found, [](const deals::Deal& deal) {
@@ -169,6 +173,7 @@ void add_traced_deals(const reports::Source& source, const TracedStake& stake, j
     for (const auto& [currency, sums] : totals) {
         body["totals"].as_array().emplace_back(sums.shown(currency));
     }
+    return *std::move(found);
 }
 
 }  // namespace
@@ -180,6 +185,15 @@ Result<Answer> trace_answer(const LedgerService& ledger, const HistoryIndex& all
     SANQUAN_TRY_ASSIGN(const auto asset, readable_asset(state, code, viewer));
     SANQUAN_TRY(check_built(all, state.height));
     const auto today = present_block(state, ledger.chain(), call);
+    PartiesQuestion asked{ledger,
+                          *state.view,
+                          today,
+                          viewer ? viewer->organisation : "",
+                          call.parameter("party").value_or(""),
+                          {}};
+    if (const auto content = call.parameter("content")) {
+        SANQUAN_TRY_ASSIGN(asked.content, parse_content(*content));
+    }
     TraceHolders holders(state, today, viewer);
     Lineage lineage(ledger, all, viewer, state.height);
     const Lineage::Products made = lineage.products_of(code);
@@ -200,6 +214,7 @@ Result<Answer> trace_answer(const LedgerService& ledger, const HistoryIndex& all
     for (const std::string& product : made.codes) {
         body["products"].as_array().emplace_back(holders.asset_json(product));
     }
+    std::vector<deals::Deal> found;
     double work = holders.work() + lineage.work();
     if (viewer) {
         const ReaderRows own(ledger, all, state, *viewer);
@@ -212,10 +227,11 @@ Result<Answer> trace_answer(const LedgerService& ledger, const HistoryIndex& all
         const contracts::Context now = contracts::question_context(block);
         const reports::Source source{
             *state.view, scan, now, rows, Height{1}, make_reader(state, *viewer), &own};
-        add_traced_deals(source, stake, body);
+        found = add_traced_deals(source, stake, body);
         holders.add_deletions(source, subjects, body);
         work += rows.work();
     }
+    work += add_traced_parties(asked, found, body);
     Answer answer = json_answer(stamp_of(state), std::move(body));
     answer.work = work;
     return answer;

@@ -8,7 +8,7 @@ from pathlib import Path
 
 from .. import answers
 from ..amounts import Money
-from ..errors import require
+from ..errors import SanquanError, require
 from .session import Session, segment
 from .values import fingerprint, text_of, time_of
 
@@ -33,6 +33,7 @@ class TracedAsset:
     owners: dict[str, int]
     holders: tuple[Holder, ...]
     holders_hidden: bool
+    parties: tuple[answers.TracedParty, ...] = field(default=(), compare=False)  # each once, with its files and its present right
 
 
 @dataclass(frozen=True)
@@ -80,7 +81,7 @@ def _read_asset(raw: answers.TracedAsset, language: str) -> TracedAsset:
     holders = tuple(Holder(one["holder"], one["basis"], time_of(one["until_ms"]), one.get("newest_edition"), one.get("blocked_by"))
                     for one in raw["holders"])
     owners = {one["organisation"]: one["basis_points"] for one in raw["owners"]}
-    return TracedAsset(raw["code"], text_of(raw["title"], language), owners, holders, raw["holders_hidden"])
+    return TracedAsset(raw["code"], text_of(raw["title"], language), owners, holders, raw["holders_hidden"], tuple(raw.get("parties", ())))
 
 
 async def _read_income(session: Session, raw: answers.TracedIncome) -> Income:
@@ -93,14 +94,27 @@ async def _read_deal(session: Session, raw: answers.TracedDeal) -> TracedDeal:
                       await _read_income(session, raw["income"]) if "income" in raw else None)
 
 
-async def _load_matches(session: Session, subject: str | Path, salt: bytes) -> list[answers.ContentMatch]:
+async def _load_fingerprint(session: Session, subject: str | Path, salt: bytes) -> str:
     """Empty for an asset's code."""
     if isinstance(subject, str) and re.fullmatch(r"\d{6}[0-9A-Z]{12}", subject):
-        return []
+        return ""
     if isinstance(subject, str) and re.fullmatch("[0-9a-fA-F]{64}", subject):
-        digest = subject.lower()
-    else:
-        digest = await asyncio.to_thread(fingerprint, subject, salt, chain=session.client.chain)
+        return subject.lower()
+    return await asyncio.to_thread(fingerprint, subject, salt, chain=session.client.chain)
+
+
+async def _load_answer(session: Session, code: str, digest: str) -> answers.Trace:
+    path = f"/v1/assets/{segment(code)}/trace"
+    if digest:
+        try:
+            return await session.get(answers.Trace, path, content=digest)
+        except SanquanError as error:
+            if error.code != "BAD_REQUEST":  # older nodes lack the parameter
+                raise
+    return await session.get(answers.Trace, path)
+
+
+async def _load_matches(session: Session, subject: str | Path, digest: str) -> list[answers.ContentMatch]:
     matches = (await session.get(answers.ContentMatches, f"/v1/contents/{digest}"))["matches"]
     require(matches, "NOT_FOUND", f"no asset that you may see has the bytes of {subject}")
     require([one["standing"] for one in matches[:2]] != ["registered"] * 2, "BAD_REQUEST",
@@ -109,10 +123,11 @@ async def _load_matches(session: Session, subject: str | Path, salt: bytes) -> l
 
 
 async def load_trace(session: Session, subject: str | Path, salt: bytes) -> Trace:
-    matches = await _load_matches(session, subject, salt)
+    digest = await _load_fingerprint(session, subject, salt)
+    matches = await _load_matches(session, subject, digest) if digest else []
     code = matches[0]["asset"] if matches else str(subject)
-    raw = await session.get(answers.Trace, f"/v1/assets/{segment(code)}/trace")
-    is_cut = any(one["holders_left_off"] for one in (raw["asset"], *raw["products"]))
+    raw = await _load_answer(session, code, digest)
+    is_cut = any(one["holders_left_off"] or one.get("parties_left_off") for one in (raw["asset"], *raw["products"]))
     lacks_income = "deals_unknown" in raw or "totals_hidden" in raw
     return Trace(asset=_read_asset(raw["asset"], session.language), edition=matches[0].get("edition") if matches else None,
                  copies=tuple(one["asset"] for one in matches[1:]),

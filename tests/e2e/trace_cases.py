@@ -1,0 +1,43 @@
+"""Who has my data: a refunded buyer, an operator, the owner's personal data, and a sealed proof."""
+
+from pathlib import Path
+
+from guide import run_commands
+
+TRACED = r"""
+sanquan practice --console manual
+says() { local wanted=$1; shift; "$@" > said 2>&1 || { cat said; exit 1; }; cat said; grep -q -e "$wanted" said; }
+terms=(--sector Tourism --price 500.00:CNY --term 90d --yes --as lake-weather)
+printf 'day,rain\nMonday,12\n' > rain.csv
+sanquan sell rain.csv --title Rainfall --wait "${terms[@]}"
+sanquan buy Rainfall -o bought.csv --inspect --yes --as lake-ferry
+sanquan buy Rainfall -o bought.csv --complain 'not useful' --yes --as lake-ferry
+sanquan trade resolve-complaint --order Rainfall --refund --reason agreed --yes --also lake-weather --as data-exchange
+fingerprint=$(sha256sum rain.csv | cut -c1-12)
+says "LAKE-FERRY.*refunded.*delivered: $fingerprint.*none" sanquan trace rain.csv --as lake-weather
+says 'could not use' sanquan trace rain.csv --holder lake-ferry -o proof.html --as lake-weather
+says 'X-LAKE-WEATHER) signed this proof' sanquan verify proof.html
+grep -q "had been given the file $fingerprint" said
+sed 's/ NO_RIGHT NONE / OK OPEN /' proof.html > edited.html
+if sanquan verify edited.html; then exit 1; fi
+sed '$d' edited.html > bare.html
+says UNSIGNED sanquan verify bare.html
+
+sanquan right grant --asset Rainfall --holder platform-company --right OPERATION_MANAGEMENT \
+    --action AGGREGATE PROCESS LIST PRICE SUBLICENSE --owners-share 3000 --until +400d --yes --as lake-weather
+row=$(sanquan trace rain.csv --json --as lake-weather | jq -er '.asset.parties[] | select(.how == ["operator"]) | .code')
+test "$row" = "$(sanquan trace rain.csv --holder platform-company --json --as lake-weather | jq -er .right.claimed.code)"
+
+printf 'guest,nights\nG-1,2\n' > guests.csv
+sanquan sell guests.csv --title Guests --source personal "${terms[@]}"
+mv guests.csv found.csv
+says 'Guests (' sanquan trace found.csv --as lake-weather
+"""
+
+
+def traced_parties(bin_dir: Path) -> None:
+    """The row and the proof agree, and an edited proof is refused or called unsigned."""
+    run_commands(bin_dir, "trace", TRACED)
+
+
+CASES = [traced_parties]
