@@ -11,6 +11,7 @@ terms=(--sector Tourism --price 500.00:CNY --term 90d --yes --as lake-weather)
 printf 'day,rain\nMonday,12\n' > rain.csv
 sanquan sell rain.csv --title Rainfall --wait "${terms[@]}"
 sanquan buy Rainfall -o bought.csv --inspect --yes --as lake-ferry
+says 'order not settled.*delivered: ' sanquan trace Rainfall --as lake-weather
 sanquan buy Rainfall -o bought.csv --complain 'not useful' --yes --as lake-ferry
 sanquan trade resolve-complaint --order Rainfall --refund --reason agreed --yes --also lake-weather --as data-exchange
 fingerprint=$(sha256sum rain.csv | cut -c1-12)

@@ -16,7 +16,7 @@ export async function proofForm(stage, asset, as) {
     await page.getByRole('option', { name: holder }).click();
     for (const [label, answer] of Object.entries(answers)) await dialogue.getByLabel(label).fill(answer);
   }
-  async function save(button = 'Save the proof') {
+  async function save(button = 'Sign and save') {
     const path = await stage.save(page, button);
     await dialogue.waitFor({ state: 'detached' });
     return readFileSync(path, 'utf8');
@@ -25,7 +25,7 @@ export async function proofForm(stage, asset, as) {
   async function refusal(holder, answers) {
     const before = saved;
     await fill(holder, answers);
-    await dialogue.getByRole('button', { name: 'Save the proof' }).click();
+    await dialogue.getByRole('button', { name: 'Sign and save' }).click();
     const objection = await dialogue.getByRole('alert').innerText();
     await dialogue.getByRole('button', { name: 'Close' }).click();
     await dialogue.waitFor({ state: 'detached' });

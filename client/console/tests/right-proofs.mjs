@@ -9,13 +9,14 @@ import { files } from './stage.mjs';
 
 const DAY_MS = 86_400_000;
 const VOUCHER = /data-voucher="([^"]*)"/g;
+const unsealed = (html) => html.replace(/<div hidden data-seal=.*\n/, '');
 const contents = (html) => [...html.matchAll(VOUCHER)].map(([, base64]) => atob(base64)).join('');
-/** The lines about the block are left out, because an empty block may come between two questions. */
+/** The lines about the block and the key are left out, because an empty block may come between two questions. */
 const substance = ({ claimed, edition, supported, proven, unproven }) => ({
   claimed,
   edition,
   supported,
-  lines: [...proven, ...unproven].filter((line) => !/\bblock\b/.test(line)),
+  lines: [...proven, ...unproven].filter((line) => !/\b(block|key)\b/.test(line)),
 });
 
 export async function rightProofs(t, stage, page, verdict, { owner, seller, buyer, asset, order }) {
@@ -30,6 +31,7 @@ export async function rightProofs(t, stage, page, verdict, { owner, seller, buye
     const shown = await verdict(page, Buffer.from(html));
     assert(shown.includes(right?.sentence ?? 'Not verified'), shown);
     if (!right) return undefined;
+    assert.equal(shown.includes('is unsigned'), !right.signed);
     assert.equal(shown.includes('support this reason'), right.supported);
     for (const part of ['proven', 'unproven']) {
       const expected = right[part].map((line) => line.replaceAll('CNY ', '¥'));
@@ -96,14 +98,14 @@ export async function rightProofs(t, stage, page, verdict, { owner, seller, buye
   await t.test('a holder’s row fills the form, and the file is in the reader’s language', async () => {
     await form.page.getByRole('button', { name: '中文' }).click();
     await form.page.getByRole('row', { name: buyer }).getByRole('button', { name: '出具证明' }).click();
-    const html = await form.save('保存证明');
+    const html = await form.save('签署并保存');
     await form.page.getByRole('button', { name: 'English' }).click();
-    assert.match(html, /<h2>[^<]*可以使用[^<]*其持有的许可当时有效/);
+    assert.match(html, />[^<]*可以使用[^<]*其持有的许可当时有效/);
     assert(!html.includes('<img'));
     assert.deepEqual(substance(await read(html)), substance(await trace(buyer)));
     const offline = await stage.open(pathToFileURL(join(files, 'verify.html')));
     await offline.fill('#anchor', (await stage.play('get', ['/v1/status'])).chain_id);
-    assert.match(await verdict(offline, Buffer.from(html)), RegExp(`Records verified[^]*${buyer}\\) could use`));
+    assert.match(await verdict(offline, Buffer.from(html)), RegExp(`Verified[^]*${owner}\\) signed this proof[^]*${buyer}\\) could use`));
     await offline.close();
     assert.equal((await traceBoth(buyer, '7')).claimed.code, 'EDITION_UNKNOWN');
   });
@@ -123,6 +125,18 @@ export async function rightProofs(t, stage, page, verdict, { owner, seller, buye
     const past = await trace(friend, ['--at', running.at]);
     assert.deepEqual(past.outcome, ['OK', true]);
 
+    assert.deepEqual([running.signer, past.signer], [friend, owner]);
+    for (const edited of [
+      past.html.replace('could use', 'could not use'),
+      past.html.replace('data-right', 'data-wrong'),
+      `${past.html}<p>`,
+      unsealed(past.html) + ended.html.slice(unsealed(ended.html).length),
+    ])
+      assert.equal(await read(edited), undefined);
+
+    // Without its seal, only the records stand against an edit.
+    for (const proof of [past, ended]) proof.html = unsealed(proof.html);
+    assert.equal((await read(past.html)).signed, false);
     const denied = ended.html.replace(' GRANT_REVOKED ', ' OK ');
     for (const edited of [
       denied,

@@ -119,7 +119,7 @@ test('the owner traces a file to its edition, its holder and its money, which a 
   const card = (name) => seller.page.locator(`[data-test=${name}]`);
   await card('matches').getByText('edition 3').waitFor();
   await card('holders')
-    .getByRole('row', { name: /Lake Ferry paid 3/ })
+    .getByRole('row', { name: /Lake Ferry paid .*edition 3/ })
     .waitFor();
   await card('deals')
     .getByRole('row', { name: /Lake Ferry ¥300.00/ })

@@ -26,7 +26,7 @@ export function domain(purpose: string): Uint8Array {
   return utf8(`sanquan/${purpose}/v1\0`);
 }
 
-export function domainMessage(purpose: string, chain: Chain, ...body: Bytes[]): Uint8Array {
+export function domainMessage(purpose: string, chain: Pick<Chain, "id">, ...body: Bytes[]): Uint8Array {
   return join(domain(purpose), chain.id, ...body);
 }
 

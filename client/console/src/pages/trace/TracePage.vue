@@ -1,16 +1,28 @@
 <script setup lang="ts">
 // Whose data is this, where did it go, and what did it earn? The address names an asset or a fingerprint.
 import type { api } from '@sanquan/client';
-import { computed, ref } from 'vue';
+import { computed, ref, shallowRef } from 'vue';
 import { AssetName, LoadState, NoticeBar, editionText, get, go, link, me, route, t, useLoad, word } from '../../frame';
+import { fileFingerprint } from '../../frame/fingerprint';
 import OwnerList from '../../shared/assets/OwnerList.vue';
 import FileDigest from '../../shared/forms/FileDigest.vue';
+import { knownFingerprint } from '../../shared/forms/salt';
 import TraceView from '../../shared/trace/TraceView.vue';
 import { standingText } from '../../shared/trace/words';
 
 const subject = route.id;
 const typed = ref(subject);
 const isFingerprint = /^[0-9a-f]{64}$/i.test(subject);
+
+const salt = ref('');
+const isSaltWrong = computed(() => !/^([0-9a-f]{64})?$/i.test(salt.value));
+const chosen = shallowRef<File>();
+
+async function traceFile(plain: string) {
+  const file = chosen.value;
+  if (!file || !plain || isSaltWrong.value) return;
+  go('trace', await (salt.value ? fileFingerprint(file, salt.value.toLowerCase()) : knownFingerprint(file, plain)));
+}
 
 // Anybody can register another's bytes, so the owners of such an asset must not be shown alone.
 async function fingerprintUnlessOriginal(): Promise<string | undefined> {
@@ -39,8 +51,17 @@ const code = computed(() =>
       <FileDigest
         model-value=""
         :hint="t('文件不会上传，只查询其指纹。', 'The file is not uploaded. Only its fingerprint is looked up.')"
-        @update:model-value="$event && go('trace', $event)"
+        @file="chosen = $event"
+        @update:model-value="traceFile"
       />
+      <details>
+        <summary>{{ t('在其他计算机上登记的个人数据', 'Personal data that was registered on another computer') }}</summary>
+        <div class="row">
+          <label for="salt">{{ t('先粘贴其盐值，再选择文件', 'Paste its salt first, then choose the file') }}</label>
+          <input id="salt" v-model.trim="salt" class="button code" :aria-invalid="isSaltWrong" />
+        </div>
+        <p v-if="isSaltWrong" role="alert">{{ t('盐值共 64 位，由 0–9 和 a–f 组成。', 'A salt has 64 characters, 0–9 and a–f.') }}</p>
+      </details>
       <form class="row" @submit.prevent="go('trace', typed.trim())">
         <label for="traced">{{ t('或输入资产编码、指纹', 'Or an asset’s code or a fingerprint') }}</label>
         <input id="traced" v-model="typed" class="button code" required />
@@ -74,7 +95,7 @@ const code = computed(() =>
         </p>
       </LoadState>
     </section>
-    <TraceView v-if="code" :key="code" :code="code" />
+    <TraceView v-if="code" :key="code" :code="code" :content="isFingerprint ? subject.toLowerCase() : undefined" />
   </div>
 </template>
 

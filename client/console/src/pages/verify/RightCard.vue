@@ -1,4 +1,4 @@
-<!-- A proof of a right, whose proven records stand apart from a node's word. -->
+<!-- A proof of a right, whose proven records stand apart from its signer's word. -->
 <script setup lang="ts">
 import type { VerifiedVoucher } from '@sanquan/client';
 import { computed } from 'vue';
@@ -13,12 +13,13 @@ const facts = computed(() => vouchers.map(({ fact }) => fact));
 const reading = computed(() => readRight(claim, facts.value));
 const certified = (voucher: VerifiedVoucher) => Number(voucher.assumptions.certified_height);
 // Its assumptions cover those of the others.
-const latest = computed(() => vouchers.reduce((one, other) => (certified(other) > certified(one) ? other : one)));
+const latest = computed(() => vouchers.reduce((one, other) => (certified(other) > certified(one) ? other : one), claim.signer?.basis ?? vouchers[0]));
 </script>
 
 <template>
   <article class="card stack">
-    <NoticeBar :kind="reading.isSupported ? 'good' : 'warn'" :title="t('记录验证通过', 'Records verified')">
+    <NoticeBar :kind="claim.signer && reading.isSupported ? 'good' : 'warn'" :title="claim.signer ? t('验证通过', 'Verified') : t('未签署，仅记录验证通过', 'Unsigned, only its records verified')">
+      <p translate="no"><strong>{{ rightWords(claim.signer ? 'signed' : 'unsigned', reading.issuer) }}</strong></p>
       <p class="sentence" translate="no">{{ reading.sentence }}</p>
       <p>{{ reading.standing }}</p>
       <p class="muted">
@@ -32,7 +33,7 @@ const latest = computed(() => vouchers.reduce((one, other) => (certified(other) 
       )
     }}</NoticeBar>
     <section v-for="part in PARTS" :key="part" :class="part">
-      <h2>{{ rightWords(part) }}</h2>
+      <h2>{{ reading.titles[part] }}</h2>
       <ul>
         <li v-for="(line, index) in reading[part]" :key="index" translate="no">{{ line }}</li>
       </ul>

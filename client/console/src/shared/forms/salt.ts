@@ -64,3 +64,20 @@ export function personDigest(name: string): string {
   keepSalt(person, salt);
   return digest;
 }
+
+/** The fingerprint under which this browser has registered or received the file, or else `plain`. It asks no node. */
+export async function knownFingerprint(file: Blob, plain: string): Promise<string> {
+  const own = saltOf(`for-${plain}`);
+  if (own) return fileFingerprint(file, own);
+  const names = [...ofThisVisit.keys()];
+  try {
+    names.push(...Object.keys(localStorage).map((key) => key.replace('sanquan.salt.', '')));
+  } catch {
+    // Those of this visit remain.
+  }
+  for (const salt of new Set(names.filter((name) => /^[0-9a-f]{64}$/.test(name)).map(saltOf))) {
+    const salted = await fileFingerprint(file, salt);
+    if (saltOf(salted)) return salted;
+  }
+  return plain;
+}

@@ -1,15 +1,36 @@
 <script setup lang="ts">
-// Those who hold a right to one asset, and what they gave for it.
+// Each party that has one asset's data, with its files and its present right.
 import type { api } from '@sanquan/client';
 import { AssetName, PartyName, date, percent, t } from '../../frame';
 import { barText } from '../assets/bar';
 import OwnerList from '../assets/OwnerList.vue';
 import ActionButtons from '../forms/ActionButtons.vue';
 import SomeOf from '../lists/SomeOf.vue';
+import { rightWords } from '../vouchers/right';
 import { proofAction } from './proof-form';
-import { basisText } from './words';
 
-defineProps<{ asset: api.TracedAsset }>();
+const { asset } = defineProps<{ asset: api.TracedAsset }>();
+const [SHORT_DIGITS, FILES_SHOWN, UNDECIDED] = [12, 3, 2 ** 64];
+
+function owedText({ party }: api.TracedParty): string {
+  const points = asset.holders.find((one) => one.holder === party && one.owners_basis_points)?.owners_basis_points;
+  return points ? t(`应分成 ${percent(points)}`, `owes ${percent(points)}`) : '';
+}
+
+const filesOf = (one: api.TracedParty) =>
+  (['delivered', 'available'] as const).flatMap((kind) =>
+    [...one[kind]].reverse().map(({ fingerprint, edition }) => {
+      const short = fingerprint.slice(0, SHORT_DIGITS);
+      return { fingerprint, text: rightWords(`files_${kind}`, edition ? rightWords('files_edition', short, edition) : short) };
+    }),
+  );
+
+function rightText({ code, basis, until_ms = '0' }: api.TracedParty): string {
+  if (code === 'OK' && basis === 'OPEN') return rightWords('now_OPEN');
+  if (code === 'EDITION_NOT_INCLUDED' && asset.content) return rightWords('now_other_file');
+  const day = Number(until_ms) >= UNDECIDED ? rightWords('undecided') : date(until_ms);
+  return rightWords(`now_${code}`, day) || barText(code);
+}
 </script>
 
 <template>
@@ -18,50 +39,48 @@ defineProps<{ asset: api.TracedAsset }>();
     <span class="muted">{{ t('所有权人', 'owned by') }}</span>
     <OwnerList :owners="asset.owners" />
   </div>
-  <SomeOf v-if="asset.holders.length" v-slot="{ shown }" :items="asset.holders">
+  <p v-if="asset.content && asset.parties?.length" class="muted" translate="no">{{ rightWords('files_exact', asset.content.slice(0, SHORT_DIGITS)) }}</p>
+  <SomeOf v-if="asset.parties?.length" v-slot="{ shown }" :items="asset.parties">
     <div class="scroll" tabindex="0">
-      <table class="table">
+      <table class="table stacked">
         <thead>
           <tr>
-            <th>{{ t('持有方', 'Holder') }}</th>
+            <th>{{ t('机构', 'Party') }}</th>
             <th>{{ t('取得方式', 'How') }}</th>
-            <th>{{ t('最新一期', 'Newest edition') }}</th>
-            <th>{{ t('有效期至', 'Until') }}</th>
+            <th>{{ t('文件', 'Files') }}</th>
+            <th>{{ t('当前权利', 'Present right') }}</th>
             <th class="no-print">{{ t('使用权证明', 'Proof of a right') }}</th>
           </tr>
         </thead>
         <tbody>
-          <tr v-for="one in shown" :key="one.grant">
-            <td><PartyName :id="one.holder" /></td>
+          <tr v-for="one in shown" :key="one.party">
+            <td><PartyName :id="one.party" /></td>
             <td>
-              <span class="badge" :class="{ warn: ['free', 'refunded'].includes(one.basis) }">{{
-                one.entrusted ? t('授权运营', 'Entrusted') : basisText(one.basis)
-              }}</span>
-              {{
-                one.owners_basis_points
-                  ? t(`应分成 ${percent(one.owners_basis_points)}`, `owes ${percent(one.owners_basis_points)}`)
-                  : ''
-              }}
+              <span v-for="how in one.how" :key="how" class="badge" :class="{ warn: ['free', 'refunded'].includes(how) }">{{ rightWords(`how_${how}`) || how }}</span>
+              {{ owedText(one) }}
             </td>
-            <td v-if="one.fetched_editions?.length">
-              {{ t(`已取得第 ${one.fetched_editions.join('、')} 版`, `Fetched: ${one.fetched_editions.join(', ')}`) }}
+            <td v-if="filesOf(one).length" translate="no">
+              <div v-for="file in filesOf(one).slice(0, FILES_SHOWN)" :key="file.fingerprint" :title="file.fingerprint">{{ file.text }}</div>
+              <details v-if="filesOf(one).length > FILES_SHOWN">
+                <summary>{{ t('更多文件', 'More files') }}</summary>
+                <div v-for="file in filesOf(one).slice(FILES_SHOWN)" :key="file.fingerprint" :title="file.fingerprint">{{ file.text }}</div>
+                <div v-if="one.files_left_off">{{ t('另有更早的文件', 'and older files') }}</div>
+              </details>
             </td>
-            <td v-else>{{ one.newest_edition ?? '–' }}</td>
-            <td>
-              <div v-if="one.blocked_by" class="muted">{{ barText(one.blocked_by) }}</div>
-              <template v-else>{{ date(one.until_ms) }}</template>
-            </td>
-            <td class="no-print"><ActionButtons :actions="[proofAction(asset.code, one.holder)]" /></td>
+            <td v-else :data-label="t('文件', 'Files')" class="muted">{{ rightWords('files_none') }}</td>
+            <td :data-label="t('当前权利', 'Present right')">{{ rightText(one) }}</td>
+            <td class="no-print"><ActionButtons :actions="[proofAction(asset, one.party)]" /></td>
           </tr>
         </tbody>
       </table>
     </div>
   </SomeOf>
+  <p v-if="asset.parties?.some((one) => one.available.length)" class="muted">{{ rightWords('files_note') }}</p>
   <p v-if="asset.holders_hidden" class="muted">
     {{ t('其他持有方的情况对贵方不可见。', 'Whether others hold it is hidden from you.') }}
   </p>
-  <p v-else-if="asset.holders_left_off" class="muted">{{ t('更早的授权未列出。', 'Older rights are left out.') }}</p>
-  <p v-else-if="!asset.holders.length" class="muted">
+  <p v-else-if="asset.parties_left_off || !asset.parties" class="muted">{{ t('所列机构可能不全。', 'Some parties may be missing.') }}</p>
+  <p v-else-if="!asset.parties.length" class="muted">
     {{ t('除所有权人外，无人持有其权利。', 'Only its owners hold a right to it.') }}
   </p>
   <p v-if="asset.open">
@@ -88,7 +107,7 @@ defineProps<{ asset: api.TracedAsset }>();
       </p>
     </SomeOf>
   </div>
-  <ActionButtons :actions="[proofAction(asset.code)]" />
+  <ActionButtons :actions="[proofAction(asset)]" />
 </template>
 
 <style scoped>
@@ -98,9 +117,8 @@ defineProps<{ asset: api.TracedAsset }>();
 h3 {
   margin: 0;
 }
-table {
-  min-width: 680px;
-  table-layout: fixed;
+.badge + .badge {
+  margin-left: 4px;
 }
 .scroll + .desk-actions {
   margin-top: 12px;

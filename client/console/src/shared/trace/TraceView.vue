@@ -7,9 +7,9 @@ import ProvenancePicture from '../provenance/ProvenancePicture.vue';
 import DealTable from './DealTable.vue';
 import HolderTable from './HolderTable.vue';
 
-const props = defineProps<{ code: string }>();
+const props = defineProps<{ code: string; content?: string }>();
 const path = `/v1/assets/${encodeURIComponent(props.code)}`;
-const trace = useLoad(() => get<api.Trace>(`${path}/trace`));
+const trace = useLoad(() => get<api.Trace>(`${path}/trace`, { content: props.content }));
 const provenance = useLoad(() => get<api.Provenance>(`${path}/provenance`));
 </script>
 

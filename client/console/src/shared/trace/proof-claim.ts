@@ -3,8 +3,8 @@ import type { api } from '@sanquan/client';
 import { get, Problem, t } from '../../frame';
 import { pause } from '../vouchers/prove';
 
-/** Edition 0 is the one that was newest then. */
-export type Question = { asset: string; holder: string; edition: number; time: number };
+/** Edition 0 is the one that was newest then. With `content`, the question is about exactly that file. */
+export type Question = { asset: string; holder: string; edition: number; time: number; content?: string };
 export type Answer = Awaited<ReturnType<typeof loadAnswer>>;
 
 // A block with transactions is followed at once by the one that proves it. None follows an empty block.
@@ -30,7 +30,7 @@ async function findBlocks(time: number): Promise<{ last: number; head: number }>
 const distanceFromUse = ({ code }: api.WayToUse) =>
   code === 'OK' ? 0 : ['GRANT_REVOKED', 'GRANT_EXPIRED'].includes(code) ? 2 : 1;
 
-async function askAboutUse({ asset, holder, edition, time }: Question, height: number) {
+async function askAboutUse({ asset, holder, edition, time, content }: Question, height: number) {
   const advice = advise({
     NOT_FOUND: t(
       '该资产当时尚未登记，请选择之后的日期。',
@@ -44,7 +44,7 @@ async function askAboutUse({ asset, holder, edition, time }: Question, height: n
   const ways: api.WayToUse[] = [];
   let cursor: string | undefined;
   do {
-    const query = { asset, holder, at: height, edition, time_ms: time, cursor };
+    const query = { asset, holder, at: height, edition, time_ms: time, content, cursor };
     const { use, next_cursor }: api.RightsPage = await get<api.RightsPage>('/v1/rights', query).catch(advice);
     if (!use)
       throw new Error(
@@ -70,5 +70,7 @@ export async function loadAnswer(question: Question) {
   const newest = last < head ? answer : await askAboutUse(question, last);
   if (newest.way.code !== answer.way.code || newest.edition !== answer.edition)
     throw new Error(t('情况刚刚发生变化，请稍后重试。', 'The answer has just changed. Try again shortly.'));
-  return { ...answer, isNextProvable: last + 1 < head };
+  const { asset, holder, content } = question;
+  const trace = await get<api.Trace>(`/v1/assets/${encodeURIComponent(asset)}/trace`, { party: holder, content });
+  return { ...answer, content, row: trace.asset.parties?.at(0), isNextProvable: last + 1 < head };
 }

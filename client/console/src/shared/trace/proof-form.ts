@@ -1,4 +1,5 @@
 // The form that asks for a proof of a right: which party, on which day, and which edition.
+import type { api } from '@sanquan/client';
 import { assetTitle, clock, isoDay, ledgerTime, t, zone } from '../../frame';
 import { action, type Field } from '../forms/form';
 
@@ -32,19 +33,19 @@ const fields = (holder?: string): Field[] => [
 ];
 
 /** Without `holder`, the reader names the party. */
-export const proofAction = (asset: string, holder?: string) =>
+export const proofAction = ({ code: asset, content }: api.TracedAsset, holder?: string) =>
   action(holder ? t('出具证明', 'Make a proof') : t('为任一机构出具证明', 'Make a proof for any party'), () => ({
     note: t(
-      `保存一个文件，说明该机构当天能否使用“${assetTitle(asset)}”。任何人都可离线验证，文件不会显示其他客户。`,
-      `This saves one file that says whether the party could use “${assetTitle(asset)}” on that day. Anybody can check it offline, and it shows no other customer.`,
+      `以贵方密钥签署并保存一个文件，说明该机构当天能否使用“${assetTitle(asset)}”。任何人都可离线验证，文件不会显示其他客户。`,
+      `This saves one file that says whether the party could use “${assetTitle(asset)}” on that day. Your key signs it. Anybody can check it offline, and it shows no other customer.`,
     ),
-    fields: fields(holder),
-    submit: t('保存证明', 'Save the proof'),
+    fields: fields(holder).filter(({ name }) => !content || name !== 'edition'),
+    submit: t('签署并保存', 'Sign and save'),
     async prepare({ holder, day, edition }) {
       // Readers who only trace need not wait for the cryptography.
       const { saveProof } = await import('./proof-file');
       const time = Math.min(timeOn(day, '23:59:59.999'), ledgerTime());
-      await saveProof({ asset, holder, edition: Number(edition), time });
+      await saveProof({ asset, holder, edition: Number(edition ?? 0), time, content });
     },
     operations: () => [],
   }));

@@ -4,6 +4,7 @@ import { t, type Text } from '../../frame/language';
 import type { Receipt } from '../../frame/signing/transact';
 import { CASE_BYTES_MAX, isCaseFile, type VerifiedCase, verifyCase } from './case-file';
 import { readRight, rightClaim, type RightClaim } from './right';
+import { verifySeal } from './seal';
 
 const FILE_BYTES_MAX = 24 << 20; // The largest voucher, in base64.
 const BUNDLED_MAX = 256;
@@ -43,9 +44,9 @@ function bundled(bytes: Uint8Array): Uint8Array[] {
   return vouchers;
 }
 
-/** Throws if the page is a proof of a right whose vouchers contradict it. */
-function rightIn(page: Uint8Array, proofs: Proof[]): Finding['right'] {
-  const claim = rightClaim(new TextDecoder().decode(page));
+/** Throws if the page has changed since it was sealed, or is a proof of a right whose vouchers contradict it. */
+function rightIn(page: Uint8Array, proofs: Proof[], trusted: Trusted): Finding['right'] {
+  const claim = rightClaim(new TextDecoder().decode(page), verifySeal(page, trusted));
   if (!claim) return undefined;
   const vouchers = proofs.flatMap((proof) => ('fact' in proof ? [proof] : []));
   const facts = vouchers.map(({ fact }) => fact);
@@ -68,7 +69,7 @@ export async function check(file: File, trusted: Trusted): Promise<Finding> {
     const proofs = (inside.length ? inside : [bytes]).map((voucher) => verifyFile(voucher, trusted));
     performance.measure('verify', { start });
     const cover = inside.length > 0;
-    return { name: file.name, proofs, cover, right: cover ? rightIn(bytes, proofs) : undefined };
+    return { name: file.name, proofs, cover, right: cover ? rightIn(bytes, proofs, trusted) : undefined };
   } catch (error) {
     return { name: file.name, proofs: [], error: error as Error };
   }

@@ -3,11 +3,13 @@ import type { VerifiedVoucher, wire } from '@sanquan/client';
 import { rightSentences } from 'virtual:vocabulary';
 import { dateTime, money, zone } from '../../frame/format';
 import { explain, t, text, visible, word, type Text } from '../../frame/language';
+import type { PaperSigner } from './seal';
 
 type Fact = VerifiedVoucher['fact'];
 export type RightClaim = NonNullable<ReturnType<typeof rightClaim>>;
 
 const CLAIM = /^1 ([0-9A-Z]{18}) ([0-9A-Z-]{1,64}) ([A-Z_]+) (G-[0-9a-f]+|OWNER|OPEN|NONE)((?: \d+ \d+){3,2048})$/;
+const FILES = /^(?:-|([0-9a-f]{64})) (\d+)((?: [0-9a-f]{64}){0,1000})$/;
 const UNDECIDED = 2 ** 64;
 const STOPS = ['SUBJECT_FROZEN', 'ASSET_SUSPENDED', 'ASSET_OBJECTED'];
 
@@ -21,22 +23,25 @@ function refuseIf(isContradicted: boolean): void {
     throw Object.assign(new Error('the enclosed records contradict the conclusion'), { code: 'PROOF_INVALID' });
 }
 
-/** The question and a node's unsigned answer. Nothing for any other kind of page. */
-export function rightClaim(page: string) {
+/** The question and a node's answer. Nothing for any other kind of page. */
+export function rightClaim(page: string, signer?: PaperSigner) {
   const written = /data-right="([^"]*)/.exec(page)?.[1];
   if (written === undefined) return undefined;
   const [, asset, holder, code, basis, numbers] = CLAIM.exec(written) ?? [];
-  if (!numbers || (basis === 'NONE' && code !== 'NO_RIGHT'))
+  // Earlier proofs lack this attribute.
+  const [, content = '', term, given] = FILES.exec(/data-files="([^"]*)/.exec(page)?.[1] ?? '- 0') ?? [];
+  if (!numbers || !term || (basis === 'NONE' && code !== 'NO_RIGHT'))
     throw Object.assign(new Error('the conclusion is malformed'), { code: 'BAD_ENCODING' });
   const [edition, height, time, until, others, hidden, ...stops] = numbers.trim().split(' ').map(Number);
-  return { asset, holder, code, basis, edition, height, time, until, others, hidden, stops, saysYes: code === 'OK' };
+  const files = { content, term: Number(term), delivered: given.split(' ').slice(1) };
+  return { ...files, signer, asset, holder, code, basis, edition, height, time, until, others, hidden, stops, saysYes: code === 'OK' };
 }
 
-function codeByRecord(grant: wire.GrantRecord, time: number): string {
+function codeByRecord(grant: wire.GrantRecord, time: number, isOperator: boolean): string {
   if (Number(grant.revoked_ms)) return 'GRANT_REVOKED';
   if (time < Number(grant.valid_from_ms)) return 'GRANT_NOT_YET_VALID';
   if (time >= Number(grant.valid_until_ms)) return 'GRANT_EXPIRED';
-  return grant.actions?.includes('USE') ? 'OK' : 'ACTION_NOT_OF_RIGHT';
+  return isOperator || grant.actions?.includes('USE') ? 'OK' : 'ACTION_NOT_OF_RIGHT';
 }
 
 /** SECURITY: anybody may choose any name, so the id stands beside it, and a name cannot close its quotation marks. */
@@ -48,6 +53,8 @@ class RightReader {
   readonly unproven: string[] = [];
   isSupported = false;
   private isStopped = false;
+  /** The rules give it the file without the action USE. */
+  private isOperator = false;
   private readonly claim: RightClaim;
   private readonly facts: Fact[];
 
@@ -85,6 +92,12 @@ class RightReader {
     return isLast ? time : blockMs;
   }
 
+  readSigner({ basis: { fact }, isLimited, keyId }: PaperSigner): void {
+    // SECURITY: with an older voucher, a revoked key could speak about later blocks.
+    refuseIf(Number(fact.height) < this.claim.height);
+    this.prove(isLimited ? 'signed_limited_key' : 'signed_key', keyId, when(fact.time_ms));
+  }
+
   readData(): void {
     const { asset, holder, basis, code, time, saysYes } = this.claim;
     const record = this.held(`asset/${asset}`) as wire.AssetRecord | undefined;
@@ -100,6 +113,7 @@ class RightReader {
     const edition = this.held(`edition/${asset}/${this.claim.edition}`) as wire.EditionRecord | undefined;
     if (edition) {
       this.prove('edition', edition.number, edition.content);
+      refuseIf(!!this.claim.content && this.claim.content !== edition.content);
       refuseIf(saysYes && edition.status !== 'EDITION_PUBLISHED');
       if (edition.status === 'EDITION_STOPPED') {
         this.prove('edition_stop', when(edition.stop?.time_ms));
@@ -126,7 +140,8 @@ class RightReader {
     this.prove(Number(grant.revoked_ms) ? 'revoked' : 'not_revoked', when(grant.revoked_ms));
     if (grant.order) this.readPayments(grant.order);
     if (id !== basis) return;
-    const own = codeByRecord(grant, time);
+    this.isOperator = saysYes && grant.right === 'OPERATION_MANAGEMENT';
+    const own = codeByRecord(grant, time, this.isOperator);
     const hasGained = own === 'GRANT_EXPIRED' && time < until;
     refuseIf(saysYes && own !== 'OK' && !hasGained);
     this.isSupported ||= own === code && !(saysYes && this.isStopped);
@@ -142,22 +157,26 @@ class RightReader {
   }
 
   readNodesWord(): void {
-    const { saysYes, stops, until, others, hidden, basis } = this.claim;
+    const { saysYes, stops, until, others, hidden, basis, term, delivered } = this.claim;
     this.allege(saysYes ? 'nothing_against' : 'nothing_for');
     for (let at = 0; at < stops.length; at += 2) this.allege('clock', when(stops[at]), when(stops[at + 1]));
     if (until) this.allege('gained', when(until));
+    if (term && !this.held(`grant/${basis}`)) this.allege('term', when(term));
+    for (const fingerprint of delivered) this.allege('delivered', fingerprint);
     if (others) this.allege('others', others);
     if (hidden) this.allege('hidden', hidden);
     if (basis.startsWith('G-')) this.allege('complete');
   }
 
   sentence(): string {
-    const { asset, holder, edition, basis, code, time, saysYes } = this.claim;
+    const { asset, holder, edition, content, basis, code, time, saysYes } = this.claim;
     const party = named((this.held(`organisation/${holder}`) as wire.OrganisationRecord | undefined)?.name, holder);
     const title = named((this.held(`dataset/${asset}`) as wire.DatasetRecord | undefined)?.dataset?.title, asset);
-    const data = edition ? rightWords('subject', title, edition) : title;
-    const way = basis.startsWith('G-') ? 'GRANT' : basis;
-    const reason = rightWords(saysYes ? way : code) || explain(code);
+    const file = content ? rightWords('file', title, content) : title;
+    const data = edition ? rightWords('subject', title, edition) : file;
+    const byGrant = this.isOperator ? 'OPERATOR' : 'GRANT';
+    const way = basis.startsWith('G-') ? byGrant : basis;
+    const reason = (content && rightWords(`file_${code}`)) || rightWords(saysYes ? way : code) || explain(code);
     return rightWords(saysYes ? 'yes' : 'no', `${dateTime(time)} ${zone.value}`, party, data) + t('', ' ') + reason;
   }
 }
@@ -168,8 +187,13 @@ export function readRight(claim: RightClaim, facts: Fact[]) {
   const provenMs = reader.readMoment();
   reader.readData();
   for (const { key } of facts) if (key?.startsWith('grant/')) reader.readGrant(key.slice('grant/'.length));
+  const { signer } = claim;
+  if (signer) reader.readSigner(signer);
   reader.readNodesWord();
   const { proven, unproven, isSupported } = reader;
-  const standing = rightWords(isSupported ? 'supported' : 'unsupported', when(provenMs));
-  return { sentence: reader.sentence(), isSupported, standing, proven, unproven };
+  const whose = signer ? 'signed_' : '';
+  const titles = { proven: rightWords('proven'), unproven: rightWords(`${whose}unproven`) };
+  const issuer = signer ? named(signer.name, signer.id) : '';
+  const standing = rightWords(whose + (isSupported ? 'supported' : 'unsupported'), when(provenMs));
+  return { sentence: reader.sentence(), isSupported, standing, proven, unproven, titles, issuer };
 }
