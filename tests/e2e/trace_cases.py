@@ -5,7 +5,7 @@ from pathlib import Path
 from guide import run_commands
 
 TRACED = r"""
-sanquan practice --console manual
+sanquan practice --suite sm --console manual
 says() { local wanted=$1; shift; "$@" > said 2>&1 || { cat said; exit 1; }; cat said; grep -q -e "$wanted" said; }
 terms=(--sector Tourism --price 500.00:CNY --term 90d --yes --as lake-weather)
 printf 'day,rain\nMonday,12\n' > rain.csv
@@ -14,7 +14,7 @@ sanquan buy Rainfall -o bought.csv --inspect --yes --as lake-ferry
 says 'order not settled.*delivered: ' sanquan trace Rainfall --as lake-weather
 sanquan buy Rainfall -o bought.csv --complain 'not useful' --yes --as lake-ferry
 sanquan trade resolve-complaint --order Rainfall --refund --reason agreed --yes --also lake-weather --as data-exchange
-fingerprint=$(sha256sum rain.csv | cut -c1-12)
+fingerprint=$(openssl dgst -sm3 -r rain.csv | cut -c1-12)
 says "LAKE-FERRY.*refunded.*delivered: $fingerprint.*none" sanquan trace rain.csv --as lake-weather
 says 'could not use' sanquan trace rain.csv --holder lake-ferry -o proof.html --as lake-weather
 says 'X-LAKE-WEATHER) signed this proof' sanquan verify proof.html
@@ -23,6 +23,11 @@ sed 's/ NO_RIGHT NONE / OK OPEN /' proof.html > edited.html
 if sanquan verify edited.html; then exit 1; fi
 sed '$d' edited.html > bare.html
 says UNSIGNED sanquan verify bare.html
+
+sanquan team join lake-ferry --network net/client.toml -o buyer.json --profile buyer
+sanquan team add buyer.json --label Purchasing --may spend --daily 500.00:CNY --as lake-ferry
+sanquan trace rain.csv --holder lake-ferry -o own.html --profile buyer
+says 'employees or servers' sanquan verify own.html
 
 sanquan right grant --asset Rainfall --holder platform-company --right OPERATION_MANAGEMENT \
     --action AGGREGATE PROCESS LIST PRICE SUBLICENSE --owners-share 3000 --until +400d --yes --as lake-weather

@@ -1,6 +1,5 @@
 #include "client/cli/proofs/right_reading.h"
 
-#include <fmt/args.h>
 #include <fmt/ranges.h>
 
 #include <algorithm>
@@ -8,6 +7,7 @@
 #include <sstream>
 
 #include "client/cli/shell/record_text.h"
+#include "client/support/answer.h"
 #include "client/support/money_text.h"
 #include "client/support/visible.h"
 #include "ledger/codec/edition.pb.h"
@@ -17,7 +17,6 @@
 #include "ledger/codec/state_market.pb.h"
 #include "ledger/codec/state_party.pb.h"
 #include "ledger/display/time_text.h"
-#include "ledger/display/word_tables.h"
 #include "ledger/model/asset_code.h"
 #include "ledger/model/edition_keys.h"
 #include "ledger/model/escrow_keys.h"
@@ -400,17 +399,6 @@ Result<RightReading> read_right(const Context& context, const RightClaim& claim,
         return fail(Code::kBadAnswer, "the node named no valid grant or reason");
     }
     return RightReader(context, claim, facts).read();
-}
-
-std::string right_words(const Context& context, std::string_view name,
-                        const std::vector<std::string>& values) {
-    static const std::vector<WordRow> rows = word_rows("right_proof");
-    const auto row = std::ranges::find_if(rows, [&](const WordRow& one) { return one[0] == name; });
-    fmt::dynamic_format_arg_store<fmt::format_context> arguments;
-    for (const std::string& value : values) {
-        arguments.push_back(value);
-    }
-    return row == rows.end() ? "" : fmt::vformat((*row)[context.chinese ? 2 : 1], arguments);
 }
 
 }  // namespace sanquan::cli

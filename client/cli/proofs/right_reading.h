@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "client/cli/proofs/paper_seal.h"
+#include "client/cli/queries/right_words.h"
 #include "client/cli/shell/command.h"
 #include "ledger/proof/voucher.h"
 
@@ -53,9 +54,5 @@ Result<RightClaim> read_right_claim(ByteView page);
 // kProofInvalid when the facts are of another moment or party, or contradict the claim.
 Result<RightReading> read_right(const Context& context, const RightClaim& claim,
                                 const std::vector<VerifiedFact>& facts);
-
-// A sentence of ledger/display/words/right_proof.tsv; empty if it has none of that name.
-std::string right_words(const Context& context, std::string_view name,
-                        const std::vector<std::string>& values = {});
 
 }  // namespace sanquan::cli

@@ -5,7 +5,7 @@
 #include <utility>
 #include <vector>
 
-#include "client/cli/proofs/right_reading.h"
+#include "client/cli/queries/right_words.h"
 #include "client/cli/shell/record_text.h"
 #include "client/support/money_text.h"
 #include "client/support/visible.h"

@@ -105,7 +105,10 @@ export async function rightProofs(t, stage, page, verdict, { owner, seller, buye
     assert.deepEqual(substance(await read(html)), substance(await trace(buyer)));
     const offline = await stage.open(pathToFileURL(join(files, 'verify.html')));
     await offline.fill('#anchor', (await stage.play('get', ['/v1/status'])).chain_id);
-    assert.match(await verdict(offline, Buffer.from(html)), RegExp(`Verified[^]*${owner}\\) signed this proof[^]*${buyer}\\) could use`));
+    assert.match(
+      await verdict(offline, Buffer.from(html)),
+      RegExp(`Verified[^]*${owner}\\) signed this proof[^]*${buyer}\\) could use`),
+    );
     await offline.close();
     assert.equal((await traceBoth(buyer, '7')).claimed.code, 'EDITION_UNKNOWN');
   });

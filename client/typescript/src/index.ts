@@ -4,7 +4,15 @@ export { fromHex, toHex } from "./bytes.js";
 export { Client, type ClientOptions, type EventOptions, type Identity } from "./client.js";
 export { decode, decodeRecord, encode } from "./codec.js";
 export { type BrowserKey, createBrowserKey, hidesBrowserKeys, openBrowserKey } from "./crypto/browser_key.js";
-export { type Chain, contentHash, digest, domainDigest, domainMessage, type HashName, type Suite } from "./crypto/digest.js";
+export {
+  type Chain,
+  contentHash,
+  digest,
+  domainDigest,
+  domainMessage,
+  type HashName,
+  type Suite,
+} from "./crypto/digest.js";
 export { createKeyFile, openKeyFile } from "./crypto/key_file.js";
 export { isAdmissible, type KeyAlgorithm, keyId, type PublicKey, verifySignature } from "./crypto/signature.js";
 export {

@@ -55,12 +55,16 @@ const code = computed(() =>
         @update:model-value="traceFile"
       />
       <details>
-        <summary>{{ t('在其他计算机上登记的个人数据', 'Personal data that was registered on another computer') }}</summary>
+        <summary>
+          {{ t('在其他计算机上登记的个人数据', 'Personal data that was registered on another computer') }}
+        </summary>
         <div class="row">
           <label for="salt">{{ t('先粘贴其盐值，再选择文件', 'Paste its salt first, then choose the file') }}</label>
           <input id="salt" v-model.trim="salt" class="button code" :aria-invalid="isSaltWrong" />
         </div>
-        <p v-if="isSaltWrong" role="alert">{{ t('盐值共 64 位，由 0–9 和 a–f 组成。', 'A salt has 64 characters, 0–9 and a–f.') }}</p>
+        <p v-if="isSaltWrong" role="alert">
+          {{ t('盐值共 64 位，由 0–9 和 a–f 组成。', 'A salt has 64 characters, 0–9 and a–f.') }}
+        </p>
       </details>
       <form class="row" @submit.prevent="go('trace', typed.trim())">
         <label for="traced">{{ t('或输入资产编码、指纹', 'Or an asset’s code or a fingerprint') }}</label>

@@ -13,13 +13,25 @@ const facts = computed(() => vouchers.map(({ fact }) => fact));
 const reading = computed(() => readRight(claim, facts.value));
 const certified = (voucher: VerifiedVoucher) => Number(voucher.assumptions.certified_height);
 // Its assumptions cover those of the others.
-const latest = computed(() => vouchers.reduce((one, other) => (certified(other) > certified(one) ? other : one), claim.signer?.basis ?? vouchers[0]));
+const latest = computed(() =>
+  vouchers.reduce(
+    (one, other) => (certified(other) > certified(one) ? other : one),
+    claim.signer?.basis ?? vouchers[0],
+  ),
+);
 </script>
 
 <template>
   <article class="card stack">
-    <NoticeBar :kind="claim.signer && reading.isSupported ? 'good' : 'warn'" :title="claim.signer ? t('验证通过', 'Verified') : t('未签署，仅记录验证通过', 'Unsigned, only its records verified')">
-      <p translate="no"><strong>{{ rightWords(claim.signer ? 'signed' : 'unsigned', reading.issuer) }}</strong></p>
+    <NoticeBar
+      :kind="claim.signer && reading.isSupported ? 'good' : 'warn'"
+      :title="
+        claim.signer ? t('验证通过', 'Verified') : t('未签署，仅记录验证通过', 'Unsigned, only its records verified')
+      "
+    >
+      <p translate="no">
+        <strong>{{ rightWords(claim.signer ? 'signed' : 'unsigned', reading.issuer) }}</strong>
+      </p>
       <p class="sentence" translate="no">{{ reading.sentence }}</p>
       <p>{{ reading.standing }}</p>
       <p class="muted">

@@ -21,7 +21,10 @@ const filesOf = (one: api.TracedParty) =>
   (['delivered', 'available'] as const).flatMap((kind) =>
     [...one[kind]].reverse().map(({ fingerprint, edition }) => {
       const short = fingerprint.slice(0, SHORT_DIGITS);
-      return { fingerprint, text: rightWords(`files_${kind}`, edition ? rightWords('files_edition', short, edition) : short) };
+      return {
+        fingerprint,
+        text: rightWords(`files_${kind}`, edition ? rightWords('files_edition', short, edition) : short),
+      };
     }),
   );
 
@@ -39,7 +42,9 @@ function rightText({ code, basis, until_ms = '0' }: api.TracedParty): string {
     <span class="muted">{{ t('所有权人', 'owned by') }}</span>
     <OwnerList :owners="asset.owners" />
   </div>
-  <p v-if="asset.content && asset.parties?.length" class="muted" translate="no">{{ rightWords('files_exact', asset.content.slice(0, SHORT_DIGITS)) }}</p>
+  <p v-if="asset.content && asset.parties?.length" class="muted" translate="no">
+    {{ rightWords('files_exact', asset.content.slice(0, SHORT_DIGITS)) }}
+  </p>
   <SomeOf v-if="asset.parties?.length" v-slot="{ shown }" :items="asset.parties">
     <div class="scroll" tabindex="0">
       <table class="table stacked">
@@ -56,14 +61,24 @@ function rightText({ code, basis, until_ms = '0' }: api.TracedParty): string {
           <tr v-for="one in shown" :key="one.party">
             <td><PartyName :id="one.party" /></td>
             <td>
-              <span v-for="how in one.how" :key="how" class="badge" :class="{ warn: ['free', 'refunded'].includes(how) }">{{ rightWords(`how_${how}`) || how }}</span>
+              <span
+                v-for="how in one.how"
+                :key="how"
+                class="badge"
+                :class="{ warn: ['free', 'refunded'].includes(how) }"
+                >{{ rightWords(`how_${how}`) || how }}</span
+              >
               {{ owedText(one) }}
             </td>
             <td v-if="filesOf(one).length" translate="no">
-              <div v-for="file in filesOf(one).slice(0, FILES_SHOWN)" :key="file.fingerprint" :title="file.fingerprint">{{ file.text }}</div>
+              <div v-for="file in filesOf(one).slice(0, FILES_SHOWN)" :key="file.fingerprint" :title="file.fingerprint">
+                {{ file.text }}
+              </div>
               <details v-if="filesOf(one).length > FILES_SHOWN">
                 <summary>{{ t('更多文件', 'More files') }}</summary>
-                <div v-for="file in filesOf(one).slice(FILES_SHOWN)" :key="file.fingerprint" :title="file.fingerprint">{{ file.text }}</div>
+                <div v-for="file in filesOf(one).slice(FILES_SHOWN)" :key="file.fingerprint" :title="file.fingerprint">
+                  {{ file.text }}
+                </div>
                 <div v-if="one.files_left_off">{{ t('另有更早的文件', 'and older files') }}</div>
               </details>
             </td>
@@ -79,7 +94,9 @@ function rightText({ code, basis, until_ms = '0' }: api.TracedParty): string {
   <p v-if="asset.holders_hidden" class="muted">
     {{ t('其他持有方的情况对贵方不可见。', 'Whether others hold it is hidden from you.') }}
   </p>
-  <p v-else-if="asset.parties_left_off || !asset.parties" class="muted">{{ t('所列机构可能不全。', 'Some parties may be missing.') }}</p>
+  <p v-else-if="asset.parties_left_off || !asset.parties" class="muted">
+    {{ t('所列机构可能不全。', 'Some parties may be missing.') }}
+  </p>
   <p v-else-if="!asset.parties.length" class="muted">
     {{ t('除所有权人外，无人持有其权利。', 'Only its owners hold a right to it.') }}
   </p>

@@ -34,7 +34,22 @@ export function rightClaim(page: string, signer?: PaperSigner) {
     throw Object.assign(new Error('the conclusion is malformed'), { code: 'BAD_ENCODING' });
   const [edition, height, time, until, others, hidden, ...stops] = numbers.trim().split(' ').map(Number);
   const files = { content, term: Number(term), delivered: given.split(' ').slice(1) };
-  return { ...files, signer, asset, holder, code, basis, edition, height, time, until, others, hidden, stops, saysYes: code === 'OK' };
+  return {
+    ...files,
+    signer,
+    asset,
+    holder,
+    code,
+    basis,
+    edition,
+    height,
+    time,
+    until,
+    others,
+    hidden,
+    stops,
+    saysYes: code === 'OK',
+  };
 }
 
 function codeByRecord(grant: wire.GrantRecord, time: number, isOperator: boolean): string {

@@ -1,5 +1,16 @@
 // The seal of a page, as in client/cli/proofs/paper_seal.cc: a member's signature of every byte before the last line.
-import { claimedGenesis, type decoded, digest, domainMessage, keyId, type PublicKey, type Signer, type Trusted, verifySignature, verifyVoucher } from '@sanquan/client';
+import {
+  claimedGenesis,
+  type decoded,
+  digest,
+  domainMessage,
+  keyId,
+  type PublicKey,
+  type Signer,
+  type Trusted,
+  verifySignature,
+  verifyVoucher,
+} from '@sanquan/client';
 import { base64 } from './case-file';
 
 export type SignerVouchers = { organisation: Uint8Array; key: Uint8Array };
@@ -11,7 +22,11 @@ const readPart = (page: string, name: string) =>
 
 /** The vouchers have verified, so the chain that they name is the trusted one. */
 const message = (vouchers: SignerVouchers, key: PublicKey, page: Uint8Array) =>
-  domainMessage('paper', { id: claimedGenesis(vouchers.key) }, digest(key.algorithm === 'SM2' ? 'sm3' : 'sha256', page));
+  domainMessage(
+    'paper',
+    { id: claimedGenesis(vouchers.key) },
+    digest(key.algorithm === 'SM2' ? 'sm3' : 'sha256', page),
+  );
 
 function insist(holds: boolean): void {
   if (!holds) throw Object.assign(new Error('this is not the proof that was signed'), { code: 'PROOF_INVALID' });
@@ -28,7 +43,14 @@ export function verifySigner(vouchers: SignerVouchers, trusted: Trusted) {
   insist(Number(record.valid_from_ms) <= time && time < (Number(record.valid_until_ms) || Infinity));
   const key = record.key as PublicKey;
   const { name } = named.value as decoded.OrganisationRecord;
-  return { id: record.organisation, name, key, keyId: keyId(key), isLimited: !basis.fact.key?.startsWith('key/'), basis };
+  return {
+    id: record.organisation,
+    name,
+    key,
+    keyId: keyId(key),
+    isLimited: !basis.fact.key?.startsWith('key/'),
+    basis,
+  };
 }
 
 export async function sealPaper(page: string, vouchers: SignerVouchers, key: Signer): Promise<string> {
