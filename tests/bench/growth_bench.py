@@ -29,6 +29,7 @@ from guarantees.play import AUDITOR, EX
 from large_market import LOT_DEALS, RARE_WORD, SMALL, KeptNetwork, LargeMarket, party
 from market_questions import PATIENCE_SECONDS, READERS, Reader, questions
 from network import wait_for
+from postgres import Postgres
 
 TIMES = 10
 OWN_GOAL, PAGE_GOAL, WHOLE_GOAL, INBOX_GOAL = 1.5, 2, 12, 3
@@ -205,6 +206,19 @@ def show_sizes(sides: Sequence[Side], _: argparse.Namespace) -> None:
     table(("deals", "blocks, MB", "indexes, MB", "state log, MB", "memory, MB", "processor seconds to start"), list(map(row, sides)))
 
 
+def time_mirror(sides: Sequence[Side], _: argparse.Namespace) -> None:
+    def row(side: Side) -> list[float]:
+        note(f"Mirroring {side.market.deals:,} deals")
+        with Postgres(durable=True) as server:
+            server.start()
+            began, before = time.monotonic(), side.spent_ms()
+            side.network.cli("mirror", "--as", AUDITOR, "--postgres", server.uri(), "--once", seconds=None)
+            return [side.market.deals, time.monotonic() - began, (side.spent_ms() - before) / 1000,
+                    int(server.run("SELECT sum(journal_rows) FROM sanquan.blocks")),
+                    int(server.run("SELECT pg_database_size(current_database())")) / 1e6]
+    table(("deals", "seconds to mirror", "the node's processor seconds", "rows of the journal", "database, MB"), list(map(row, sides)))
+
+
 def build(options: argparse.Namespace, deals: int) -> pathlib.Path:
     """The folder of a market of this size. A new one grows from a copy of the largest smaller one."""
     folder: pathlib.Path = options.keep / str(deals)
@@ -221,7 +235,7 @@ def build(options: argparse.Namespace, deals: int) -> pathlib.Path:
     return unfinished.rename(folder)
 
 
-PARTS = {"routes": time_routes, "goals": time_goals, "inboxes": time_inboxes, "sizes": show_sizes}
+PARTS = {"routes": time_routes, "goals": time_goals, "inboxes": time_inboxes, "sizes": show_sizes, "mirror": time_mirror}
 
 
 def main() -> None:
@@ -231,7 +245,7 @@ def main() -> None:
     parser.add_argument("--deals", type=int, default=300_000, help="of the larger ledger, in whole thousands (default 300,000)")
     parser.add_argument("--parties", type=int, default=2_000, help="of a new market (default 2,000)")
     parser.add_argument("--members", type=int, default=500, help="who ask for their inboxes (default 500)")
-    parser.add_argument("--parts", nargs="+", choices=PARTS, default=list(PARTS))
+    parser.add_argument("--parts", nargs="+", choices=PARTS, default=list(PARTS)[:-1], help="default: all but the mirror")
     parser.add_argument("--only", type=re.compile, default="", metavar="REGEX", help="only these routes and goals")
     parser.add_argument("--runs", type=int, default=7, help="of each question, until it has cost a second (default 7)")
     options = parser.parse_args()

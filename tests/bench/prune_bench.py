@@ -12,6 +12,7 @@ from network import Network, Node, wait_for
 
 PRUNE = "[history]\nkeep_hours = 2\n"
 STEPS_PER_PERIOD = 2
+QUIET_STEPS = 1_000  # sent one at a time, so each has blocks of its own
 IDLE_BLOCKS_PER_YEAR = 365 * 24 * 360  # at the default heartbeat of ten seconds
 STORES = ("blocks", "index", "state")
 
@@ -28,7 +29,7 @@ def megabytes(folder: pathlib.Path) -> float:
 
 
 def sizes(node: Node) -> list[float]:
-    return [megabytes(node.data / store) for store in STORES]
+    return [sum(map(megabytes, node.data.glob(store + "*"))) for store in STORES]
 
 
 def sell(network: Network, count: int) -> dict[str, float]:
@@ -99,9 +100,12 @@ def growth(options: argparse.Namespace) -> None:
         # Empty blocks add no key, and scaling would only magnify the noise of the memory.
         rows.append((f"an idle year, from {blocks} blocks", *added[:-1], "none"))
         sell(network, 100)
-        for title, phase in (("sales of ownership", "singles"), ("licence trades", "licences")):
+        loads = {"licence trades in a quiet market": ("licences", "--transactions", QUIET_STEPS, "--connections", 1),
+                 "sales of ownership": ("singles", "--transactions", options.trades),
+                 "licence trades": ("licences", "--transactions", options.trades)}
+        for title, load in loads.items():
             before = settled(network, node)
-            trades = bench(network, "--phases", phase, "--transactions", options.trades, "--assets", 256)["trades_settled"]
+            trades = bench(network, "--phases", *load, "--assets", 256)["trades_settled"]
             measure(f"a million {title}, from {trades:,}", 1e6 / trades, before)
     table(("scaled to", *(f"{store}, MB" for store in STORES), "state keys", "memory after a start, MB"), rows)
 
