@@ -158,6 +158,11 @@ class BookedMarket:
     def sellers_sums(self, asset: str = "") -> dict[str, int]:
         return added(self.entries(asset)) | self.income(self.seller, asset)
 
+    def sums_with_products(self, asset: str) -> dict[str, int]:
+        """A product's deals count for its sources, but what its maker earns does not."""
+        family = [entry for entry in self.entries() if asset in (entry.offer.asset, *entry.offer.shares)]
+        return self.income(self.seller, asset) | added(family) | {"deals": len(family)}
+
     def ask(self, reader: str, *words: str) -> Row:
         answer: Row = json.loads(self.play.cli("--json", *words, "--as", reader).stdout)
         return answer

@@ -28,7 +28,7 @@ class Stage(Play):
         for order, fate in market.place_orders().items():
             market.finish(order, fate)
         return {"seller": market.seller, "incomes": {party: market.income(party) for party in (market.owner, market.seller)},
-                "assets": {offer.asset: market.sellers_sums(offer.asset) for offer in market.offers}}
+                "assets": {offer.asset: market.sums_with_products(offer.asset) for offer in market.offers}}
 
     def stop_node(self, name):
         next(node for node in self.network.nodes if node.name == name).kill()
