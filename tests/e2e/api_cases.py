@@ -149,13 +149,16 @@ class Market:
             "level": "GENERAL", "source_class": "PUBLIC_DATA", "content": stages.digest("content"),
             "responsible_officer": SELLER}}])
         wait_for_block_time(cli, cli.now_ms() + stages.NOTICE_MS, "the notice of the asset")
-        stages.certify(cli, [self.asset])
-        story = stages.Story()
-        story.product = self.asset
-        stages.review(cli, story)
+        reviewed = {"asset": self.asset, "evidence": stages.digest("report")}
+        cli.accept(cast.SECTOR_AUTHORITY, [{"review_grading": {**reviewed, "level": "GENERAL"}},
+                                           {"certify_asset": {"asset": self.asset}}])
         now = cli.now_ms()
+        for office, kind in ((cast.SECRECY, "SECRECY"), (cast.CYBER, "SECURITY_REVIEW")):
+            cli.accept(office, [{"record_review": {**reviewed, "kind": kind, "passed": True,
+                                                   "valid_until_ms": str(now + 180 * cast.DAY_MS)}}])
         [self.grant] = cli.accept(SELLER, [{"grant_right": {
-            "asset": self.asset, "holder": cast.PLATFORM, "right": "OPERATION_MANAGEMENT", "actions": stages.OPERATE,
+            "asset": self.asset, "holder": cast.PLATFORM, "right": "OPERATION_MANAGEMENT",
+            "actions": ["AGGREGATE", "PROCESS", "LIST", "PRICE", "SUBLICENSE"],
             "exclusive": True, "valid_from_ms": str(now), "valid_until_ms": str(now + 730 * cast.DAY_MS),
             "delegation_depth": 2}}])
         cli.accept(cast.PLATFORM, [{"license_asset": {"asset": self.asset, "grant": self.grant}}])
