@@ -1522,9 +1522,9 @@ paths:
               schema:
                 title: YearPage
                 type: object
-                required: [height, page]
+                required: [page, stamp]
                 properties:
-                  height: {$ref: "#/components/schemas/Number64"}
+                  stamp: {$ref: "#/components/schemas/Stamp"}
                   page: {type: string, description: "HTML without scripts"}
         "400": {$ref: "#/components/responses/Problem"}
         "401": {$ref: "#/components/responses/Problem"}

@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <array>
 #include <boost/json/object.hpp>
-#include <boost/json/serialize.hpp>
 #include <string>
 #include <utility>
 #include <vector>
@@ -16,6 +15,7 @@
 #include "ledger/display/time_text.h"
 #include "ledger/display/year_paper.h"
 #include "ledger/model/state_keys.h"
+#include "node/gateway/http/problem.h"
 #include "node/reports/figures.h"
 
 namespace sanquan::node {
@@ -124,9 +124,9 @@ Result<Answer> show_year(const RouteContext& context, Call call, const Viewer& v
     for (const char* later : {"net", "obtainable", "custody", "deals"}) {
         call.query[later] = "true";
     }
-    Answer answer;
+    double work = 0;
     const auto load = [&](Report report) {
-        return load_report(context, call, viewer, report, answer.work);
+        return load_report(context, call, viewer, report, work);
     };
     SANQUAN_TRY_ASSIGN(const Sheet market, load(reports::market_day));
     const BlockStamp& last = market.period.to;
@@ -152,8 +152,8 @@ Result<Answer> show_year(const RouteContext& context, Call call, const Viewer& v
             SANQUAN_TRY(sheets.add("market-trend", load(reports::market_trend)));
         }
     }
-    answer.body = boost::json::serialize(
-        boost::json::object{{"height", call.query["to"]}, {"page", year_paper(year)}});
+    Answer answer = json_answer({last.height, last.root, last.time}, {{"page", year_paper(year)}});
+    answer.work = work;
     return answer;
 }
 
