@@ -1297,6 +1297,36 @@ paths:
         "429": {$ref: "#/components/responses/Problem"}
         "503": {$ref: "#/components/responses/Problem"}
         "504": {$ref: "#/components/responses/Problem"}
+  /v1/reports/pairs:
+    get:
+      operationId: getUnusualPairs
+      tags: [reports]
+      summary: The most unusual pairs of seller and buyer, for supervisors
+      security: [{challenge: []}, {certificate: []}]
+      parameters:
+        - {$ref: "#/components/parameters/From"}
+        - {$ref: "#/components/parameters/To"}
+        - {$ref: "#/components/parameters/Day"}
+        - {$ref: "#/components/parameters/At"}
+        - {$ref: "#/components/parameters/Zone"}
+        - {$ref: "#/components/parameters/Format"}
+        - {$ref: "#/components/parameters/Lang"}
+        - {name: sector, in: query, description: "Only this sector", schema: {type: string}}
+        - {name: party, in: query, description: "Only this organisation's pairs", schema: {type: string}}
+        - {name: asset, in: query, description: "Only pairs that traded this asset", schema: {type: string}}
+        - {name: currency, in: query, description: "Only pairs in this currency", schema: {type: string}}
+        - {name: top, in: query, description: "Pairs to list", schema: {type: integer, minimum: 0, maximum: 10000, default: 20}}
+      responses:
+        "200": {$ref: "#/components/responses/Tables"}
+        "400": {$ref: "#/components/responses/Problem"}
+        "401": {$ref: "#/components/responses/Problem"}
+        "403": {$ref: "#/components/responses/Problem"}
+        "404": {$ref: "#/components/responses/Problem"}
+        "409": {$ref: "#/components/responses/Problem"}
+        "413": {$ref: "#/components/responses/Problem"}
+        "429": {$ref: "#/components/responses/Problem"}
+        "503": {$ref: "#/components/responses/Problem"}
+        "504": {$ref: "#/components/responses/Problem"}
   /v1/reports/market-trend:
     get:
       operationId: getMarketTrend

@@ -28,6 +28,8 @@ struct Options {
 Result<journal::Tables> market_day(const Source& source, const Options& options);
 // Volume, value and prices of one currency over time, in a step that suits the span of its trades.
 Result<journal::Tables> market_trend(const Source& source, const Options& options);
+// The pairs of seller and buyer whose refunds, repeated purchases and prices are rarest; kForbidden.
+Result<journal::Tables> pairs(const Source& source, const Options& options);
 // Active datasets and their real-time share, against the policy's targets.
 Result<journal::Tables> catalogue(const Source& source, const Options& options);
 // Franchised platforms, against the policy's target.

@@ -210,7 +210,7 @@ def read_everything(api, market):
             "/v1/waiting", "/v1/waiting?limit=1&q=a&order=desc", "/v1/market/complaints", f"/v1/stops?subject=asset/{asset}",
             f"/v1/assets/{asset}/trace", f"/v1/contents/{'0' * 64}",
             f"/v1/reports/descendants?asset={asset}",
-            *(f"/v1/reports/{name}" for name in ("market-day", "catalogue", "platforms", "scorecard", "due", "money")),
+            *(f"/v1/reports/{name}" for name in ("market-day", "pairs", "catalogue", "platforms", "scorecard", "due", "money")),
             f"/v1/assets/{asset}/provenance", f"/v1/rights?asset={asset}", f"/v1/rights?asset={asset}&at={height - 1}",
             f"/v1/rights?asset={asset}&holder={cast.PLATFORM}", "/v1/market/listings",
             f"/v1/market/listings?sector={cast.SECTOR}&status=LISTED", "/v1/market/orders",

@@ -59,6 +59,8 @@ def check_openings(play, case):
     expect("a case cites the named row", table(second, "journal") == [row])
     listed = [one["id"] for one in ask(play, AUDITOR, "case", "list")["cases"]]
     expect(f"both stand above the alerts: {listed}", listed[:2] == [second["id"], case["id"]] and listed[2:])
+    ranking = json.loads(play.cli("--json", "report", "alerts", "--as", AUDITOR).stdout)["ranking"]
+    expect("the ranking stands beside the alerts", ranking["tables"][0]["name"] == "pairs")
     expect("the report shows an alert's id", listed[2] in play.cli("report", "alerts", "--as", AUDITOR).stdout)
     rest = table(play.get(f"/v1/alert-cases?deals=true&cursor={second['id']}"), "cases")
     expect("a page continues below one", [one["id"] for one in rest] == listed[1:])

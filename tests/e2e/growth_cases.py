@@ -16,6 +16,7 @@ GROWTH_MAX, RECORDS_BESIDES = 2, 100
 TOTALS = (
     r"\w+ /v1/reports/(catalogue|targets|scorecard|disclosure|year)$",  # They count all assets or listings.
     r"(exchange|regulator) /v1/(reports/(market-day|market-trend|complaints)$|books/(month|invoices)\?)",  # They add up a period.
+    r"regulator /v1/reports/pairs$",  # It compares a period's deals, and stops at 20,000.
     r"regulator /v1/reports/money$",  # It adds up the open orders.
     r"\w+ /v1/reports/due$",  # It reads all open tasks, and shows those that the reader may see.
     r"\w+ /v1/assets/\w+/customers\?",  # It reads the licences of this asset's holders.

@@ -19,7 +19,7 @@ PLAIN = """
     services/{organisation} balances/{organisation} blocks/{height} headers/{height} proofs/checkpoint proofs/trust
     reports/market-trend reports/market-day reports/catalogue reports/platforms reports/targets reports/plan reports/requests
     reports/complaints reports/year
-    reports/disclosure reports/scorecard reports/due reports/money reports/custody reports/reconciliation
+    reports/disclosure reports/scorecard reports/due reports/money reports/custody reports/reconciliation reports/pairs
     supply rules status checkpoints genesis evidence events"""
 PAGED = """
     assets assets/{code}/history assets/{code}/revisions assets/{code}/editions assets/{code}/holders assets/{code}/customers

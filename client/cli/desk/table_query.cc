@@ -5,9 +5,11 @@
 #include <boost/json/serialize.hpp>
 #include <chrono>
 #include <iostream>
+#include <optional>
 #include <utility>
 
 #include "client/api/answers.h"
+#include "client/cli/desk/alert_text.h"
 #include "client/cli/queries/steps_text.h"
 #include "client/cli/shell/command.h"
 #include "client/support/aliases.h"
@@ -71,6 +73,13 @@ std::string with_later(std::string target, const std::vector<LaterParameter>& la
     return target;
 }
 
+// A question about one rule is about alerts alone.
+bool includes_ranking(const TableQuery& query) {
+    const auto rule = query.typed.find("rule");
+    return query.path == "/v1/reports/alerts" &&
+           (rule == query.typed.end() || rule->second.empty());
+}
+
 // What the screen would show beyond the released table that an export keeps.
 std::string left_out_of_export(const Context& context, const TableQuery& query) {
     if (!query.csv && !context.json) {
@@ -81,11 +90,17 @@ std::string left_out_of_export(const Context& context, const TableQuery& query) 
             "This export leaves out each sum's fee, tax and shares; --details adds them.",
             "本导出不含各笔款项的服务费、税款和分成；可用 --details 列出。");
     }
+    if (query.csv && includes_ranking(query)) {
+        return context.say(
+            "This export leaves out the ranking of pairs; `sanquan report pairs --csv` has it.",
+            "本导出不含异常交易关系排名；可用 `sanquan report pairs --csv` 导出。");
+    }
     if (query.path == "/v1/waiting") {
         return context.say(
-            "This export leaves out the steps to a sale and the cases to approve, and CSV also the "
+            "This export leaves out the steps to a sale, open alerts and the cases to approve, and "
+            "CSV also the "
             "items' descriptions. The screen shows them.",
-            "本导出不含上架步骤和待审事项，CSV 另不含事项内容；请在屏幕上查看。");
+            "本导出不含上架步骤、待处理的预警和待审事项，CSV 另不含事项内容；请在屏幕上查看。");
     }
     return query.csv && query.path == "/v1/reports/due"
                ? context.say("This export leaves out the items' descriptions; --json has them.",
@@ -221,8 +236,15 @@ class PagePrinter {
         return {};
     }
 
-    void finish() {
+    [[nodiscard]] std::uint64_t height() const { return last_.height(); }
+
+    void finish(const std::optional<api::Tables>& ranking) {
         json::object rest = last_.json();
+        if (ranking && context_.json) {
+            rest["ranking"] = ranking->json();
+        } else if (ranking) {
+            closing_ += ranking_text(context_, *ranking, query_.layout);
+        }
         if (const std::string note = left_out_of_export(context_, query_); !note.empty()) {
             rest["left_out"] = note;
             std::cerr << (query_.csv ? note + '\n' : "");
@@ -279,7 +301,23 @@ std::string steps_beside(Context& context, client::LedgerClient& ledger, const T
                             "查看并办理本方待审事项：sanquan approve{0}\n",
                             visible(flag_with("as", query.layout.as)));
     }
-    return text;
+    return text + load_open_alerts_text(context, ledger, query.layout.as);
+}
+
+// The alerts are already printed, so a node that cannot rank only causes a warning.
+std::optional<api::Tables> ranking_beside(Context& context, client::LedgerClient& ledger,
+                                          TableQuery query, std::uint64_t height) {
+    query.path = "/v1/reports/pairs";
+    query.typed["at"] = std::to_string(height);
+    std::cout.flush();
+    auto pages = load_table_pages(context, ledger, query);
+    if (!pages) {
+        std::cerr << context.say(
+            "This node could not rank the pairs of parties; `sanquan report pairs` says why.\n",
+            "该节点未能给出异常交易关系排名；可用 `sanquan report pairs` 查看原因。\n");
+        return std::nullopt;
+    }
+    return std::move(pages->front());
 }
 
 // Returns whether the limit left rows out.
@@ -310,7 +348,9 @@ Result<bool> print_pages(Context& context, client::LedgerClient& ledger, const T
             progress.update(std::to_string(printer.rows()));
         }
     } while (!cursor.empty() && printer.rows() < query.limit && std::cout);
-    printer.finish();
+    printer.finish(includes_ranking(query) && !query.csv
+                       ? ranking_beside(context, ledger, query, printer.height())
+                       : std::nullopt);
     return !cursor.empty();
 }
 

@@ -221,21 +221,30 @@ class TableScreen {
         return table(context_, whole) + reasons();
     }
 
+    [[nodiscard]] std::vector<ScreenColumn> paragraph_columns(const json::object& row) const {
+        if (name_ == "pairs") {
+            return chosen({"seller", "buyer", "paid",
+                           member_text(row, "returned") == "0" ? "" : "returned", "asset", "price",
+                           "usual_price", "score"});
+        }
+        return chosen({name_ == "alerts" ? "id" : "", "rule", "time", "asset", "sector",
+                       name_ == "waiting" ? "" : "party", row.contains("party") ? "" : "parties",
+                       "amount", "compared", "span_ms", "threshold", "deadline", "transactions",
+                       "command"});
+    }
+
     // Its lines are never wrapped, so that commands and ids can be copied.
     [[nodiscard]] std::string paragraph(const json::object& row) const {
         constexpr std::size_t kLabelWidth = 14;
         const bool is_late = member_text(row, "late") == "yes";
         std::string all = is_late ? paint(context_, 'r', context_.say("LATE: ", "已逾期：")) : "";
+        all += row.contains("rank") ? words(row, "rank") + ". " : "";
         all += paint(context_, 'b', words(row, "sentence")) + '\n';
         if (row.contains("about")) {
             all.append("  ").append(words(row, "about")) += '\n';
         }
         const std::string separator = '\n' + std::string(2 + kLabelWidth, ' ');
-        for (const ScreenColumn& column :
-             chosen({name_ == "alerts" ? "id" : "", "rule", "time", "asset", "sector",
-                     name_ == "waiting" ? "" : "party", row.contains("party") ? "" : "parties",
-                     "amount", "compared", "span_ms", "threshold", "deadline", "transactions",
-                     "command"})) {
+        for (const ScreenColumn& column : paragraph_columns(row)) {
             if (const std::string value = cell(row, column, separator); !value.empty()) {
                 const std::size_t used = std::min(display_width(column.heading), kLabelWidth - 1);
                 all.append("  ").append(column.heading).append(kLabelWidth - used, ' ');

@@ -165,6 +165,7 @@ void add_report_routes(Router& router, const RouteContextPtr& context) {
     };
     route("/v1/reports/market-day", reports::market_day, {"sector", "top", "net"});
     route("/v1/reports/market-trend", reports::market_trend, {"sector", "currency", "net", "step"});
+    route("/v1/reports/pairs", reports::pairs, {"sector", "party", "asset", "currency", "top"});
     route("/v1/reports/catalogue", reports::catalogue, {"obtainable"});
     route("/v1/reports/platforms", reports::platforms, {});
     route("/v1/reports/targets", reports::targets, {"net", "obtainable"});
