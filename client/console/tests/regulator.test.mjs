@@ -48,6 +48,14 @@ test('the market has charts, a comparison, and an export that leads with words',
   await regulator.main.locator('.stat', { hasText: /Down 100\.0%\s*Before: ¥80,100\.00/ }).waitFor();
 });
 
+test('open alerts stand in the inbox', async () => {
+  await visit(regulator, '#/inbox');
+  await regulator.sees('Sold back · 1');
+  await stage.shot(regulator.page, 'inbox-alerts');
+  await regulator.follow('Price jump · 1');
+  await region(regulator, 'List of alerts').getByText('¥80,000.00').waitFor();
+});
+
 test('an auditor closes one alert and hands over another, and the authority freezes the asset', async () => {
   await visit(regulator, `#/asset/${asset}`);
   await regulator.follow('Mutual sales');
@@ -157,4 +165,16 @@ test('a case begins without an alert, and its file verifies until somebody chang
     assert.match(await page.locator('article .notice', { hasText: name }).innerText(), verdict);
   }
   await stage.shot(page, 'case-verified');
+});
+
+test('the ranking gives its reasons, and a pair becomes a case', async () => {
+  await visit(regulator, '#/alert');
+  const first = region(regulator, 'Unusual pairs').getByRole('listitem').first();
+  await first.getByText("One price was 800 times the asset's usual price.").waitFor();
+  await stage.shot(regulator.page, 'pairs');
+  await first.getByRole('button', { name: 'Investigate' }).click();
+  await regulator.page.getByLabel('Reason').fill('First in the ranking.');
+  await regulator.click('Continue');
+  await stage.sign(regulator.page);
+  await regulator.sees('Rows cited: 1.');
 });

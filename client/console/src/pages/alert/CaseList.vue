@@ -16,12 +16,15 @@ import { usePages } from '../../shared/lists/paging';
 import SectorChoice from '../../shared/lists/SectorChoice.vue';
 import { rowsOf, type Sheet } from '../../shared/records/tables';
 import { openCase } from './decisions';
+import PairRanking from './PairRanking.vue';
 
 const period = computed(() => periodIn(route.query, ALL_TIME));
 // Those who only receive cases have no open ones.
 const status = computed(() => (route.query.status ?? (isSupervisor.value ? 'open' : 'all')).replace('all', ''));
 const rule = computed(() => route.query.rule ?? '');
-const currency = computed(() => route.query.currency ?? (route.query.asset || route.query.handed ? '' : 'CNY'));
+const currency = computed(() =>
+  (route.query.currency ?? (route.query.asset || route.query.handed ? '' : 'CNY')).replace('all', ''),
+);
 const linkTo = (changes: Query) => link('alert', '', { ...route.query, ...changes });
 const show = (changes: Query) => go('alert', '', { ...route.query, ...changes });
 
@@ -100,6 +103,11 @@ const currencies = computed(() =>
       ><CaseRows :cases="pages.items"
     /></PagedList>
   </section>
+  <PairRanking
+    v-if="isSupervisor && !rule && !route.query.handed"
+    :period="period"
+    :filter="{ sector: route.query.sector, party: route.query.party, asset: route.query.asset }"
+  />
   <ActionDialog />
 </template>
 

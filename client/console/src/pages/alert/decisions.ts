@@ -62,7 +62,8 @@ async function competentAuthorities(found: Case, sector: string) {
     .map(({ id, organisation }) => ({ value: id, label: text(organisation.name) }));
 }
 
-async function selectRows({ party, asset, from, to, rows }: Answers): Promise<string[]> {
+/** The `known` rows came from the node, and need no second look. */
+async function selectRows({ party, asset, from, to, rows }: Answers, known: string[]): Promise<string[]> {
   const load = (query: Query, most: number) =>
     getAll('/v1/journal', (page: Sheet) => rowsOf<{ id: string }>(page, 'journal').map(({ id }) => id), query, most);
   const ids = new Set(
@@ -70,7 +71,7 @@ async function selectRows({ party, asset, from, to, rows }: Answers): Promise<st
   );
   for (const id of rows.split(/[\s,，、]+/).filter(Boolean)) {
     const height = /^(\d+)\./.exec(id)?.[1];
-    if (!height || !(await load({ from: height, to: height }, Infinity)).includes(id))
+    if (!height || !(known.includes(id) || (await load({ from: height, to: height }, Infinity)).includes(id)))
       throw new Error(t(`没有流水号为 ${id} 的记录。`, `The journal has no row ${id}.`));
     ids.add(id);
   }
@@ -82,8 +83,8 @@ async function selectRows({ party, asset, from, to, rows }: Answers): Promise<st
   return [...ids];
 }
 
-export const openCase = (): Action =>
-  action(t('立案', 'Open a case'), () => {
+export const openCase = (label = t('立案', 'Open a case'), cited: string[] = []): Action =>
+  action(label, () => {
     let ids: string[] = [];
     const { digest, save } = privateReason();
     return {
@@ -101,12 +102,13 @@ export const openCase = (): Action =>
           name: 'rows',
           kind: 'long',
           label: t('其他流水号', 'Further rows'),
+          initial: cited.join(' '),
           optional: true,
           hint: t('例如 812.0.17.0，以空格分隔。', 'Such as 812.0.17.0, separated by spaces.'),
         },
       ],
       async prepare(answers) {
-        ids = await selectRows(answers);
+        ids = await selectRows(answers, cited);
       },
       operations({ reason }) {
         const opening = statement('case-opening', '', digest(reason));

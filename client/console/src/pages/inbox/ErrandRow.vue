@@ -1,4 +1,4 @@
-<!-- One thing that waits at the portal, with the way to its papers. -->
+<!-- One thing that waits beside the node's tasks, with the way to its page. -->
 <script setup lang="ts">
 import { dateTime, t } from '../../frame';
 import { errandTitle, errandWords, type Errand } from '../../shared/notices/errands';

@@ -96,7 +96,7 @@ watch(counted, (number) => {
     <NoticeBar
       v-if="atPortal.data?.failure"
       kind="bad"
-      :title="t('未能读取门户上的申请和材料', 'The portal’s applications and papers could not be read')"
+      :title="t('未能读取部分申请、材料或预警', 'Some applications, papers or alerts could not be read')"
       >{{ atPortal.data.failure }}</NoticeBar
     >
     <TaskFilters

@@ -1,13 +1,16 @@
-// What waits at the portal, where no node can list it: applications, lost keys and payout accounts.
-import { errorText, link, may, partyName, t, text, type Text } from '../../frame';
+// What waits beside the node's list of tasks: open alerts, and the portal's applications, lost keys and payout accounts.
+import { count, errorText, link, may, partyName, t, text, type Text } from '../../frame';
+import { lacksHistory } from '../../frame/ledger';
 import { isOffice } from '../../frame/offices';
+import { isSupervisor } from '../../frame/roles';
 import { lackingAccountText, loadStalledCurrencies } from '../accounts/account-papers';
 import { applicationLink } from '../accounts/application';
 import { loadOpenApplications } from '../accounts/open-applications';
+import { countsOf, loadCases, ruleName } from '../alerts/cases';
 import { loadPapers } from '../papers/papers';
 import { myId } from '../records/records';
 
-const KINDS = ['join', 'new_key', 'account-sent', 'account-lacking'] as const;
+const KINDS = ['join', 'new_key', 'account-sent', 'account-lacking', 'alerts'] as const;
 export const isErrand = (kind: string) => KINDS.some((one) => one === kind);
 
 export interface Errand {
@@ -18,9 +21,12 @@ export interface Errand {
   name?: Text;
   address: string;
   receivedMs?: string;
+  /** All open alerts of one rule make one errand, which has no party. */
+  open?: { rule: string; alerts: string };
 }
 
-export const errandTitle = ({ name, party }: Errand) => text(name) || partyName(party);
+export const errandTitle = ({ name, party, open }: Errand) =>
+  open ? `${ruleName(open.rule)} · ${count(open.alerts)}` : text(name) || partyName(party);
 
 export const errandWords = (kind: Errand['kind']) =>
   ({
@@ -40,6 +46,10 @@ export const errandWords = (kind: Errand['kind']) =>
       sentence: t('该会员已送来收款账户，收取后即可汇款。', 'Take in this member’s account, so that you can pay it.'),
     },
     'account-lacking': { name: t('请补交收款账户', 'Account missing'), sentence: lackingAccountText() },
+    alerts: {
+      name: t('待处理的预警', 'Open alerts'),
+      sentence: t('请核查相关交易，然后结案或移交。', 'Read the trades, then close each alert or hand it over.'),
+    },
   })[kind];
 
 const applications = async (): Promise<Errand[]> =>
@@ -77,10 +87,28 @@ async function lackingAccounts(): Promise<Errand[]> {
   }));
 }
 
+async function openAlerts(): Promise<Errand[]> {
+  if (!isSupervisor.value) return [];
+  // A node without the early blocks never has alerts, and the page of alerts says so.
+  const sheet = await loadCases({ status: 'open', limit: 1 }).catch((error: unknown) => {
+    if (!lacksHistory(error)) throw error;
+    return undefined;
+  });
+  return countsOf(sheet)
+    .filter(({ status }) => status === 'open')
+    .map((open) => ({
+      id: open.rule,
+      kind: 'alerts',
+      party: '',
+      address: link('alert', '', { rule: open.rule, currency: 'all' }),
+      open,
+    }));
+}
+
 /** A source that fails hides no other, and none of the node's tasks. */
 export async function loadErrands(): Promise<{ errands: Errand[]; failure: string }> {
   const answers = await Promise.all(
-    [applications, sentAccounts, lackingAccounts].map((load) => load().catch(errorText)),
+    [applications, sentAccounts, lackingAccounts, openAlerts].map((load) => load().catch(errorText)),
   );
   return {
     errands: answers.flatMap((answer) => (typeof answer === 'string' ? [] : answer)),
