@@ -113,7 +113,7 @@ class StepReader {
           reader_(viewer ? viewer->organisation : ""),
           block_(present_block(state, context.ledger.chain(), call)),
           history_(context.indexes->history()),
-          listings_(context.ledger, history_),
+          listings_(context.ledger, history_, context.indexes->subjects()),
           has_renewals_(call.parameter("renewals") == "true") {}
 
     Result<json::object> way(const std::string& code, OfficeIds offices,

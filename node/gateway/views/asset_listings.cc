@@ -60,6 +60,31 @@ bool AssetListings::read_all_listings(const std::string& code, std::set<std::str
     return records.size() < kListingsWithoutJournalMax;
 }
 
+Status AssetListings::read_filed(const std::string& code, std::set<std::string>& ids) {
+    std::vector<std::string> found;
+    SANQUAN_TRY(filed_.filed("listing/", Facet::kAsset, code).append_to(found));
+    rows_read_ += found.size();
+    ids.insert(found.begin(), found.end());
+    return {};
+}
+
+Status AssetListings::read_ids(const StateSnapshot& state, const std::string& code,
+                               std::set<std::string>& ids) {
+    if (skips_journal_) {
+        return read_filed(code, ids);
+    }
+    Status read = read_journal(state, code, ids);
+    const Code why = read ? Code::kOk : read.error().code;
+    if ((why == Code::kTimeout || why == Code::kHistoryPruned) && filed_.state() != nullptr) {
+        skips_journal_ = why == Code::kTimeout;
+        return read_filed(code, ids);
+    }
+    if (why == Code::kHistoryPruned && read_all_listings(code, ids)) {
+        return {};
+    }
+    return read;
+}
+
 Result<std::vector<wire::ListingRecord>> AssetListings::of(const StateSnapshot& state,
                                                            const std::string& code) {
     std::vector<wire::ListingRecord> listings;
@@ -67,10 +92,7 @@ Result<std::vector<wire::ListingRecord>> AssetListings::of(const StateSnapshot& 
         return listings;
     }
     std::set<std::string> ids;
-    if (const Status read = read_journal(state, code, ids);
-        !read && (read.error().code != Code::kHistoryPruned || !read_all_listings(code, ids))) {
-        return tl::unexpected(read.error());
-    }
+    SANQUAN_TRY(read_ids(state, code, ids));
     for (const std::string& id : ids) {
         auto listing = contracts::load<wire::ListingRecord>(*state.view, keys::listing(id));
         if (listing && listing->terms().asset() == code) {

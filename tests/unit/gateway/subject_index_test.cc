@@ -4,8 +4,10 @@
 #include <filesystem>
 #include <string>
 
+#include "ledger/codec/state_asset.pb.h"
 #include "ledger/codec/state_market.pb.h"
 #include "ledger/model/state_keys.h"
+#include "node/gateway/views/asset_listings.h"
 #include "tests/support/catch.h"
 #include "tests/unit/gateway/kept_ledger.h"
 
@@ -37,7 +39,47 @@ std::size_t sellers_subjects(const Result<SubjectIndex::Level>& level,
     return count;
 }
 
+struct FailingJournal final : journal::Journal {
+    Code code = Code::kTimeout;
+    mutable int walks = 0;
+
+    Status walk(const journal::Filter& /*filter*/,
+                const journal::Visitor& /*visit*/) const override {
+        ++walks;
+        return fail(code);
+    }
+};
+
 }  // namespace
+
+TEST_CASE("an asset's listings are found without the journal", "[gateway][subjects]") {
+    wire::AssetRecord asset;
+    asset.set_stage(wire::PROCESSED);
+    StateWrites writes{{keys::asset("A"), asset.SerializeAsString()}};
+    for (std::uint64_t number = 1; number <= 3; ++number) {
+        wire::ListingRecord listing;
+        listing.set_id("L" + std::to_string(number));
+        listing.set_created_ms(number);
+        listing.mutable_terms()->set_asset(number == 2 ? "B" : "A");
+        writes[keys::listing(listing.id())] = listing.SerializeAsString();
+    }
+    KeptLedger ledger;
+    ledger.commit(writes);
+    SubjectIndex index(ledger, {});
+    REQUIRE(index.open(kAmpleTime).has_value());
+    FailingJournal rows;
+    AssetListings listings(ledger, rows, index);
+    rows.code = Code::kCorrupt;
+    CHECK(!listings.of(ledger.state(), "A").has_value());
+    for (const Code code : {Code::kHistoryPruned, Code::kTimeout, Code::kTimeout}) {
+        rows.code = code;
+        const auto found = listings.of(ledger.state(), "A").value();
+        REQUIRE(found.size() == 2);
+        CHECK(found.front().id() == "L3");
+    }
+    // It waits for the rebuilding only once.
+    CHECK(rows.walks == 3);
+}
 
 TEST_CASE("a half-built index of subjects refuses, and goes on after a restart",
           "[gateway][subjects]") {
