@@ -252,8 +252,10 @@ Result<SearchResult> SearchTable::find(const SearchQuestion& question) {
             continue;
         }
         ++result.total;
-        for (const std::uint32_t value : row.values) {
-            ++counts[value];
+        if (question.wants_counts) {
+            for (const std::uint32_t value : row.values) {
+                ++counts[value];
+            }
         }
         const char rank = relevance <= Relevance::kTitle ? '0' : '1';
         place.assign(1, row.is_withdrawn ? '2' : rank).append(row.asset());

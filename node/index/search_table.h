@@ -36,6 +36,7 @@ struct SearchQuestion {
     SearchWords words;
     std::vector<FacetValue> filters;
     std::optional<std::vector<std::string>> among;  // the only codes that may match, sorted
+    bool wants_counts = true;
     bool sees_closed = false;
     bool sees_on_application = false;  // as the shop does, whatever the access level
     std::string cursor;                // empty, or the last hit's rank (one digit) and asset code

@@ -100,6 +100,7 @@ Result<SearchResult> find_all_assets(SearchIndex& index, const Call& call,
 Result<Answer> search_page(const LedgerService& ledger, Indexes& indexes, const Call& call,
                            const MaybeViewer& viewer) {
     SANQUAN_TRY_ASSIGN(auto question, read_search(call, viewer));
+    question.wants_counts = call.parameter("facets") == "true";
     if (call.parameter("for_sale") == "true") {
         std::optional<std::vector<std::string>> matching;
         if (call.parameter("q")) {
@@ -132,7 +133,7 @@ Result<Answer> search_page(const LedgerService& ledger, Indexes& indexes, const 
         assets.emplace_back(std::move(shown));
     }
     json::object body{{"assets", std::move(assets)}, {"total", result.total}};
-    if (call.parameter("facets") == "true") {
+    if (question.wants_counts) {
         body["facets"] = facets_json(result);
     }
     if (!result.next_cursor.empty()) {

@@ -9,6 +9,7 @@
 #include "ledger/model/asset_code.h"
 #include "ledger/model/organisation_id.h"
 #include "ledger/model/state_keys.h"
+#include "ledger/state/read_cache.h"
 #include "node/gateway/routes/routes.h"
 #include "node/gateway/views/asset_access.h"
 #include "node/gateway/views/holding_view.h"
@@ -108,10 +109,12 @@ Result<Answer> list_customers(const RouteContext& context, const Call& call, con
         sees_all ? std::vector{std::string()} : sellers_served(context.ledger, code, viewer);
     const auto licence_of = [&](const StateSnapshot& state, const std::string& holder) {
         const auto block = present_block(state, context.ledger.chain(), call);
+        // A holder's licences share their asset, listing and chain of grants.
+        const ReadCache view(*state.view);
         std::optional<contracts::HeldLicence> last;
         for (const std::string& seller : sellers) {
-            auto licence = running_licence(*state.view, contracts::question_context(block), code,
-                                           holder, seller);
+            auto licence =
+                running_licence(view, contracts::question_context(block), code, holder, seller);
             if (licence && (!last || licence->until_ms > last->until_ms)) {
                 last = std::move(licence);
             }
