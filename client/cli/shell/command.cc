@@ -84,8 +84,8 @@ constexpr Advice kAdvice[] = {
      "docs/openapi.yaml 列出全部路径，`sanquan --help` 列出全部命令"},
     {Code::kExpired, "sanquan explain TXID   (what became of the transaction)",
      "sanquan explain 提交编号   （查询提交结果）"},
-    {Code::kTimeout, "sanquan explain TXID   (what became of the transaction)",
-     "sanquan explain 提交编号   （查询提交结果）"},
+    {Code::kTimeout, "sanquan explain TXID   (if something was submitted; else sanquan status)",
+     "sanquan explain 提交编号   （适用于已提交的操作；否则请执行 sanquan status）"},
     // Not to remove it: a validator without its votes may vote a second time.
     {Code::kDirectoryExists, "choose another --dir", "请用 --dir 指定其他目录"},
     {Code::kDirectoryMissing, "sanquan network create --strict --dir DIR   (or check --dir)",
@@ -96,6 +96,18 @@ constexpr Advice kAdvice[] = {
     {Code::kBadShares, "write ORG:BASIS_POINTS; all shares sum to 10000",
      "请写作 机构:万分比；各份额合计须为 10000"},
 };
+
+// A read that timed out says what to do, and has no transaction to explain.
+bool has_own_advice(const Error& error) {
+    const auto says = [&](const char* words) {
+        return error.context.find(words) != std::string::npos;
+    };
+    if (says("; see `sanquan ") || says("；见 `sanquan ")) {
+        return true;
+    }
+    return error.code == Code::kTimeout && !says("outcome") && !says("transaction") &&
+           (says("; ask again") || says("; retry shortly") || says("took too long; "));
+}
 
 const char* advice(const Context& context, Code code) {
     std::error_code ignored;
@@ -159,9 +171,7 @@ void report(Context& context, const Error& error) {
         std::cerr << context.say("{0}: {2}\n  {1}\n", "{0}: {1}\n  详情：{2}\n", name, meaning,
                                  detail);
     }
-    const bool has_own_advice = error.context.find("; see `sanquan ") != std::string::npos ||
-                                error.context.find("；见 `sanquan ") != std::string::npos;
-    if (const char* next = has_own_advice ? nullptr : advice(context, error.code)) {
+    if (const char* next = has_own_advice(error) ? nullptr : advice(context, error.code)) {
         std::cerr << context.say("  next: {0}\n", "  下一步：{0}\n", next);
     }
 }

@@ -3,6 +3,7 @@
 
 #include <CLI/CLI.hpp>
 #include <algorithm>
+#include <iostream>
 #include <sstream>
 #include <string>
 #include <vector>
@@ -34,6 +35,21 @@ TEST_CASE("every top-level command is in exactly one group", "[cli]") {
         CHECK(std::ranges::count(grouped, command->get_name()) == 1);
     }
     CHECK(grouped.size() == commands.size());
+}
+
+TEST_CASE("a read that timed out does not point to a transaction", "[cli]") {
+    const auto advises_explain = [](const std::string& detail) {
+        Context context;
+        const std::ostringstream said;
+        auto* const terminal = std::cerr.rdbuf(said.rdbuf());
+        report(context, Error{Code::kTimeout, detail});
+        std::cerr.rdbuf(terminal);
+        return said.str().find("sanquan explain") != std::string::npos;
+    };
+    CHECK(!advises_explain("the journal has reached block 1 of 9; ask again"));
+    CHECK(!advises_explain("alerts have reached block 1 of 9; retry shortly"));
+    CHECK(advises_explain("the transaction is not in a block yet; ask again"));
+    CHECK(advises_explain("the node did not answer"));
 }
 
 TEST_CASE("the labels of groups neither end the list nor look like commands", "[cli][chinese]") {
