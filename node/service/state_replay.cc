@@ -32,6 +32,10 @@ class ReplayView final : public ReadView {
           first_(std::move(first)) {}
 
     [[nodiscard]] std::optional<Bytes> get(ByteView key) const override {
+        // A genesis holds no money. A statement from the beginning would otherwise walk through all of a balance's changes.
+        if (at_.value == 0 && split_key(key).table == StateTable::kBalance) {
+            return std::nullopt;
+        }
         const auto known = trails_->try_emplace(Bytes(key)).first;
         auto value = walk_back(key, known->second);
         if (known->second.size() < kTrailEntriesMin) {

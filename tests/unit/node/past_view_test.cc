@@ -90,6 +90,20 @@ TEST_CASE("a version that others have overtaken looks no deeper", "[node][past]"
     CHECK(value.error().code == Code::kTooLong);
 }
 
+TEST_CASE("the past skips only keys that are neither present nor deleted", "[node][past]") {
+    AssetHistory history(/*keep_history=*/true);
+    history.change_up_to(kChanges + 1,
+                         {{keys::grants(history.code), std::nullopt}, {keys::order("O-1"), "new"}});
+    const auto view = *PastView::open(history.store->head(), Height{1});
+    CHECK_FALSE(view->may_hold("listing/"));
+    CHECK_FALSE(view->may_hold(keys::grant("g4")));
+    CHECK(view->get(keys::grants(history.code)).has_value());
+    CHECK_FALSE(view->get(keys::order("O-1")).has_value());
+    history.change_up_to(10 * kChanges, {{keys::grant("g3"), std::nullopt}});
+    CHECK(view->get(keys::grant("g3")).has_value());
+    CHECK(view->failure().has_value());
+}
+
 TEST_CASE("a node without history has no view of the past", "[node][past]") {
     const AssetHistory history(/*keep_history=*/false);
     const auto view = PastView::open(history.store->head(), Height{1});
