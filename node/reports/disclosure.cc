@@ -61,14 +61,15 @@ class LedgerRevenue {
   public:
     Status load(Source source) {
         source.from = Height{1};
-        return deals::each_step(source, {}, [&](const deals::Deal& deal, const deals::Step& step) {
+        const deals::Query all{.detail = deals::Detail::kTurnover};
+        return deals::each_step(source, all, [&](const deals::Deal& deal, const deals::Step& step) {
             if (deal.asset.empty() || deal.way == deals::Way::kShares || step.sums.net() == 0) {
                 return;
             }
             Sales& sales = sales_[{std::to_string(contracts::statement_year(step.time)),
                                    deal.seller, step.currency}];
             sales.all.add(step.sums);
-            if (contracts::load_asset(source.state, deal.asset).source_class() <=
+            if (contracts::peek_asset(source.state, deal.asset)->source_class() <=
                 wire::PUBLIC_DATA) {
                 sales.of_public_data.add(step.sums);
             }

@@ -84,7 +84,10 @@ Result<Tables> market_day(const Source& source, const Options& options) {
     SANQUAN_TRY(source.each_row({.kinds = {Kind::kRefusal}, .sector = options.sector},
                                 [&](const journal::Row& row) { ++refusals[row.code]; }));
     SANQUAN_TRY(deals::each_step(
-        source, {.sector = options.sector, .as_released = !options.is_net},
+        source,
+        {.sector = options.sector,
+         .as_released = !options.is_net,
+         .detail = deals::Detail::kTurnover},
         [&](const deals::Deal& deal, const deals::Step& step) {
             if (is_turnover(step, options)) {
                 markets[step.currency].add(deal, step, price_of_step(source, options, deal, step));

@@ -74,7 +74,10 @@ Result<Tables> market_trend(const Source& source, const Options& options) {
     const std::string currency = options.currency.empty() ? "CNY" : options.currency;
     std::multimap<std::int64_t, TrendPayment> seconds;
     SANQUAN_TRY(deals::each_step(
-        source, {.sector = options.sector, .as_released = !options.is_net},
+        source,
+        {.sector = options.sector,
+         .as_released = !options.is_net,
+         .detail = deals::Detail::kTurnover},
         [&](const deals::Deal& deal, const deals::Step& step) {
             if (step.currency == currency && is_turnover(step, options)) {
                 seconds.emplace(

@@ -193,7 +193,8 @@ Result<Tables> pairs(const Source& source, const Options& options) {
     SANQUAN_TRY_ASSIGN(const auto sectors, ranked_sectors(source));
     Source newest = source;
     SANQUAN_TRY_ASSIGN(newest.from, first_ranked_height(source, options));
-    SANQUAN_TRY_ASSIGN(auto found, deals::find_deals(newest, {.sector = options.sector}));
+    SANQUAN_TRY_ASSIGN(auto found, deals::find_deals(newest, {.sector = options.sector,
+                                                              .detail = deals::Detail::kPayments}));
     std::erase_if(found, [&](const deals::Deal& deal) {
         return !source.reader.sees_everything && !sectors.contains(deal.sector);
     });

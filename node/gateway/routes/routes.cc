@@ -20,7 +20,8 @@ constexpr double kTextBytesPerByteRead = 2;
 // BOUND: how deep into the past one request may look; about 10 µs a step.
 constexpr std::uint64_t kAnonymousStepsMax = 2'000;
 constexpr std::uint64_t kMemberStepsMax = 200'000;
-constexpr std::uint64_t kWholeStateStepsMax = 2'000'000;
+constexpr std::uint64_t kListStepsMax = 2'000'000;
+constexpr std::uint64_t kWholeStateStepsMax = 6'000'000;
 // BOUND: with its time in the queue, a report ends before its session gives up.
 constexpr auto kReportTimeMax = std::chrono::seconds(70);
 
@@ -42,7 +43,7 @@ Result<MaybeViewer> admit_reader(const RouteContext& context, const Call& call) 
 
 std::uint64_t steps_allowed(const Call& call, const MaybeViewer& viewer, Reach reach) {
     if (viewer && reach != Reach::kRecords) {
-        return kWholeStateStepsMax;
+        return reach == Reach::kWholeState ? kWholeStateStepsMax : kListStepsMax;
     }
     return viewer && call.parameter("at") ? kMemberStepsMax : kAnonymousStepsMax;
 }

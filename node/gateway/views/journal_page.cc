@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <ranges>
 #include <set>
+#include <utility>
 
 #include "contracts/core/records.h"
 #include "contracts/money/balances.h"
@@ -26,6 +27,8 @@ namespace sanquan::node {
 namespace {
 
 constexpr std::size_t kJournalPageRowsMax = 5'000;  // BOUND: a few megabytes
+// BOUND: a page returns to the records of its deals for their terms and cells, so it keeps those of a full page.
+constexpr std::size_t kDealRecordsKeptMax = 24 * kJournalPageRowsMax;
 
 // grammar: cursor = from "_" to "_" row id [ "_" currency "_" balance "_" debits "_" credits ]
 // The heights keep all pages of a walk in one range, on any node.
@@ -283,13 +286,24 @@ Result<journal::Tables> load_deal_tables(const reports::Source& source, const de
     if (name != "deals" && name != "parts" && name != "sums") {
         return fail(Code::kBadRequest, "table must be deals, parts, steps or sums");
     }
-    SANQUAN_TRY_ASSIGN(const auto found, places.empty()
-                                             ? deals::page_of_deals(source, query, page)
-                                             : deals::deals_at(source, places, page.walk));
+    const auto load_deals = [&] {
+        return places.empty() ? deals::page_of_deals(source, query, page)
+                              : deals::deals_at(source, places, page.walk);
+    };
+    const auto each_batch = [&](const deals::BatchVisitor& visit) -> Status {
+        page.size = kJournalPageRowsMax;
+        do {
+            SANQUAN_TRY_ASSIGN(const auto batch, load_deals());
+            visit(batch);
+            page.after = std::exchange(page.full_at, std::nullopt);
+        } while (page.after);
+        return {};
+    };
     if (name == "sums") {
         SANQUAN_TRY_ASSIGN(const std::int32_t zone, zone_of(call));
-        return deals::sum_tables(source, query, found, zone);
+        return deals::sum_tables(source, query, each_batch, zone);
     }
+    SANQUAN_TRY_ASSIGN(const auto found, load_deals());
     return journal::Tables{name == "deals" ? deals::deals_table(source, found)
                                            : deals::parts_table(found)};
 }
@@ -344,16 +358,22 @@ Result<Sheet> load_deals_page(const LedgerService& ledger, const HistoryIndex& i
     if (is_past) {
         SANQUAN_TRY_ASSIGN(past, ledger.state_at(request.period.to.height));
     }
-    const ReadCache state(*past.state.view);
+    KeptRecords records(kDealRecordsKeptMax);
+    const ReadCache state(*past.state.view, &records);
     const auto block =
         contracts::block_on(state, ledger.chain(), past.state.height, past.state.time);
     const auto scan = [&](ByteView prefix, const reports::RecordVisitor& visit) {
         return scan_records(ledger, index, past, prefix, visit);
     };
-    auto tables =
-        load_deal_tables({state, scan, contracts::question_context(block), rows, filter.from,
-                          make_reader(now, viewer)},
-                         {filter.asset, with_products, filter.sector, filter.party}, call, page);
+    const deals::Query query{
+        .asset = filter.asset,
+        .with_products = with_products,
+        .sector = filter.sector,
+        .party = filter.party,
+        .detail = name == "deals" ? deals::Detail::kWhole : deals::Detail::kPayments};
+    auto tables = load_deal_tables({state, scan, contracts::question_context(block), rows,
+                                    filter.from, make_reader(now, viewer)},
+                                   query, call, page);
     SANQUAN_TRY(past.complete());
     SANQUAN_TRY(tables);
     const auto last = page.full_at ? page.full_at : end;

@@ -84,7 +84,7 @@ Result<std::vector<Step>> Advances::load_steps(const Deal& deal, Height from) co
             accounting::order_behind(source_.state, row) != deal.order) {
             return true;
         }
-        if (auto one = deal_of(source_.state, source_.context, row);
+        if (auto one = deal_of(source_.state, source_.context, row, Detail::kPayments);
             one && !one->steps.front().is_too_large) {
             steps.push_back(std::move(one->steps.front()));
         }

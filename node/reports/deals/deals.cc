@@ -27,6 +27,10 @@ Status walk_rows(const reports::Source& source, const Query& query, const Page& 
     journal::Filter filter{
         .from = source.from, .to = page.last, .kinds = step_kinds(), .after = page.after};
     const journal::Journal& read = query.as_released ? source.rows : all_rows(source);
+    if (query.detail == Detail::kTurnover) {
+        std::erase(filter.kinds, Kind::kOrder);
+        std::erase(filter.kinds, Kind::kGrant);
+    }
     if (query.as_released) {
         filter.kinds = {Kind::kSale, Kind::kSettlement, Kind::kPaidUse};
         filter.sector = query.sector;
@@ -72,8 +76,20 @@ struct Reading {
     Reading(const reports::Source& from, const Query& asked)
         : source(from), query(asked), sight(from), advances(from, all_rows(from)) {}
 
+    // The term is the same in all steps, so it is read once, and only for a deal that is shown.
+    void complete(Deal& deal) const {
+        if (query.detail == Detail::kWhole) {
+            add_term(source.state, source.context, deal);
+        }
+    }
+
     std::optional<Deal> admitted(const Row& row) {
-        auto deal = deal_of(source.state, source.context, row);
+        // Payees and sources decide what a member may see, and what a filter matches.
+        const bool takes_all =
+            source.reader.sees_everything && query.party.empty() && query.asset.empty();
+        auto deal =
+            deal_of(source.state, source.context, row,
+                    takes_all ? std::min(query.detail, Detail::kPayments) : Detail::kPayments);
         const bool is_wanted =
             deal && (query.sector.empty() || query.sector == deal->sector) &&
             (query.asset.empty() || query.asset == deal->asset ||
@@ -171,6 +187,7 @@ class Fold {
         SANQUAN_TRY(reading.advances.status());
         const reports::Source& source = reading.source;
         std::vector<Deal> shown;
+        shown.reserve(order_.size());
         for (const std::string& id : order_) {
             for (Deal& deal : deals_.at(id)) {
                 for (const Part& part : parts_unpaid(source.state, source.context, deal)) {
@@ -178,6 +195,7 @@ class Fold {
                 }
                 reading.sight.hide(deal);
                 if (is_listed(deal, deal.parts, reading.query.party)) {
+                    reading.complete(deal);
                     shown.push_back(std::move(deal));
                 }
             }
@@ -309,6 +327,7 @@ Status page_of_steps(const reports::Source& source, const Query& query, Page& pa
         reading.sight.hide(*deal);
         for (const Step& step : std::exchange(deal->steps, {})) {
             if (is_listed(*deal, step.parts, query.party)) {
+                reading.complete(*deal);
                 visit(*deal, step);
                 ++count;
             }

@@ -1,6 +1,7 @@
 // The table of deals (docs/reference/deals.md), as one reader may see it. Reports, alerts and routes read it. Pure.
 #pragma once
 
+#include <cstdint>
 #include <functional>
 #include <optional>
 #include <set>
@@ -13,6 +14,13 @@
 
 namespace sanquan::deals {
 
+// How much of a deal a question needs. Each level reads several times as many records as the one before.
+enum class Detail : std::uint8_t {
+    kTurnover,  // for each_step: the parties, asset and sums of the steps that can earn or refund
+    kPayments,  // all but the licence's term, and the standing that follows from it
+    kWhole,
+};
+
 // An empty field matches every deal, and no field matches a hidden value.
 struct Query {
     std::string asset = {};      // looked up in the index
@@ -21,6 +29,7 @@ struct Query {
     std::string party = {};  // buyer, seller, exchange or payee
     // For each_step and the released reports: only trades, with what the reader's journal shows, and no terms.
     bool as_released = false;
+    Detail detail = Detail::kWhole;
 };
 
 // The deals with a step in the source's period, in the order of those steps. Sums and parts are the period's.
@@ -52,7 +61,9 @@ bool lacks_history(const Error& error);
 
 // The deal of a row that hides nothing, with that row as its only step. `state` is that of `now`, at the row or later.
 std::optional<Deal> deal_of(const ReadView& state, const contracts::Context& now,
-                            const journal::Row& row);
+                            const journal::Row& row, Detail detail = Detail::kWhole);
+// Makes a deal of Detail::kPayments whole.
+void add_term(const ReadView& state, const contracts::Context& now, Deal& deal);
 // The id of the deal of which the row is a step, but not the first; else empty.
 std::string continued_deal(const ReadView& state, const journal::Row& row);
 // The kinds of row that can belong to a deal.

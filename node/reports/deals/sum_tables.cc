@@ -248,8 +248,7 @@ journal::Tables held_deal_tables(const std::string& party, const std::vector<Dea
         std::map<std::string, DealSum> currencies;
         std::multimap<Sum, const Deal*> ranking;
         for (const Deal& deal : deals) {
-            if (party == (sells ? deal.seller : deal.buyer) && !deal.order.empty() &&
-                (deal.sums.held > 0 || deal.hides_sums)) {
+            if (party == (sells ? deal.seller : deal.buyer)) {
                 currencies[deal.currency].add(deal);
                 ranking.emplace(-deal.sums.held, &deal);
             }
@@ -272,20 +271,27 @@ journal::Tables held_deal_tables(const std::string& party, const std::vector<Dea
 
 }  // namespace
 
-journal::Tables sum_tables(const reports::Source& source, const Query& query,
-                           const std::vector<Deal>& deals, std::int32_t zone_minutes) {
+Result<journal::Tables> sum_tables(const reports::Source& source, const Query& query,
+                                   const DealBatches& each_batch, std::int32_t zone_minutes) {
     DealSummary summary(source, query, zone_minutes);
-    for (const Deal& deal : deals) {
+    std::vector<Deal> holding;
+    const auto add = [&](const Deal& deal) {
         const bool is_free_grant = deal.id == deal.grant && deal.currency.empty();
         const bool earns = query.party.empty() || query.party == deal.seller ||
                            std::ranges::count(deal.parts, query.party, &Part::payee) > 0;
         if (earns && !is_free_grant) {
             summary.add(deal);
         }
-    }
+        if ((query.party == deal.seller || query.party == deal.buyer) && !deal.order.empty() &&
+            (deal.sums.held > 0 || deal.hides_sums)) {
+            holding.push_back(deal);
+        }
+    };
+    SANQUAN_TRY(
+        each_batch([&](const std::vector<Deal>& deals) { std::ranges::for_each(deals, add); }));
     journal::Tables tables = summary.tables();
     if (!query.party.empty()) {
-        append(tables, held_deal_tables(query.party, deals));
+        append(tables, held_deal_tables(query.party, holding));
     }
     const reports::Reader& reader = source.reader;
     if (!reader.sees_everything && query.party != reader.organisation &&

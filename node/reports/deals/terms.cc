@@ -74,10 +74,8 @@ void read_term(const ReadView& state, const contracts::Context& now, Deal& deal)
     }
 }
 
-void read_order(const ReadView& state, const contracts::Context& now,
-                const wire::OrderRecord& order, Deal& deal) {
+void read_order(const wire::OrderRecord& order, Deal& deal) {
     deal.id = deal.order = order.id();
-    deal.way = way_of(state, order);
     deal.time.value = order.placed_ms();
     deal.asset = order.asset();
     deal.seller = order.seller();
@@ -86,6 +84,10 @@ void read_order(const ReadView& state, const contracts::Context& now,
     deal.listing = order.listing();
     deal.grant = order.usage_grant();
     set_agreed(order.price().currency(), contracts::amount_of(order.price()), deal);
+}
+
+void read_offer_and_standing(const ReadView& state, const wire::OrderRecord& order, Deal& deal) {
+    deal.way = way_of(state, order);
     if (const auto listing = peek<wire::ListingRecord>(state, keys::listing(deal.listing))) {
         const wire::Money& price = listing->terms().price();
         if ((deal.currency.empty() || deal.currency == price.currency()) &&
@@ -94,9 +96,8 @@ void read_order(const ReadView& state, const contracts::Context& now,
             deal.listed = sum_of(contracts::amount_of(price));
         }
     }
-    if (!deal.grant.empty()) {
-        read_term(state, now, deal);
-    } else if (order.status() == wire::SETTLED || order.status() == wire::REFUNDED) {
+    if (deal.grant.empty() &&
+        (order.status() == wire::SETTLED || order.status() == wire::REFUNDED)) {
         deal.standing = order.status() == wire::SETTLED ? Standing::kDone : Standing::kCancelled;
     }
     if (order.status() == wire::COMPLAINED ||
@@ -105,15 +106,22 @@ void read_order(const ReadView& state, const contracts::Context& now,
     }
 }
 
-std::optional<Deal> terms_of(const ReadView& state, const contracts::Context& now,
-                             const journal::Row& row) {
+// The turnover of an order with a price follows from the order's own record.
+bool order_suffices(const Deal& deal, Detail detail) {
+    return detail == Detail::kTurnover && !deal.order.empty() && deal.agreed > 0;
+}
+
+std::optional<Deal> terms_of(const ReadView& state, const journal::Row& row, Detail detail) {
     Deal deal;
     deal.asset = row.asset;
     deal.seller = row.seller;
     deal.buyer = row.buyer;
     const std::string id = accounting::order_behind(state, row);
     if (const auto order = id.empty() ? nullptr : peek<wire::OrderRecord>(state, keys::order(id))) {
-        read_order(state, now, *order, deal);
+        read_order(*order, deal);
+        if (!order_suffices(deal, detail)) {
+            read_offer_and_standing(state, *order, deal);
+        }
     } else if (row.kind == Kind::kSale || row.kind == Kind::kShares) {
         deal.id = id_of(row.place);
         deal.way = row.kind == Kind::kSale ? Way::kOwnership : Way::kShares;
@@ -124,14 +132,13 @@ std::optional<Deal> terms_of(const ReadView& state, const contracts::Context& no
         deal.id = deal.grant = row.subject;
         deal.way = grant->right() == wire::USAGE ? Way::kGrant : Way::kOperation;
         deal.time.value = grant->granted_ms();
-        read_term(state, now, deal);
     } else if (row.is_trade()) {
         deal.id = id_of(row.place);
     } else {
         return std::nullopt;
     }
     deal.sector = deal.asset == row.asset ? row.sector : std::string(sector_of(deal.asset));
-    if (contracts::exists(state, keys::derivation(deal.asset))) {
+    if (!order_suffices(deal, detail) && contracts::exists(state, keys::derivation(deal.asset))) {
         std::set<std::string> sources;
         for (const contracts::Stake& stake : contracts::stakes_in(state, deal.asset, "")) {
             sources.insert(stake.asset);
@@ -174,11 +181,25 @@ std::string continued_deal(const ReadView& state, const journal::Row& row) {
     return order.empty() && row.subject.starts_with("G-") ? row.subject : order;
 }
 
+void add_term(const ReadView& state, const contracts::Context& now, Deal& deal) {
+    if (deal.grant.empty()) {
+        return;
+    }
+    const bool is_disputed = deal.standing == Standing::kDisputed;
+    read_term(state, now, deal);
+    if (is_disputed) {
+        deal.standing = Standing::kDisputed;
+    }
+}
+
 std::optional<Deal> deal_of(const ReadView& state, const contracts::Context& now,
-                            const journal::Row& row) {
-    std::optional<Deal> deal = is_step(row) ? terms_of(state, now, row) : std::nullopt;
+                            const journal::Row& row, Detail detail) {
+    std::optional<Deal> deal = is_step(row) ? terms_of(state, row, detail) : std::nullopt;
     if (!deal) {
         return deal;
+    }
+    if (detail == Detail::kWhole) {
+        add_term(state, now, *deal);
     }
     Step step{row.place, row.time, row.kind, row.currency, row.is_trade()};
     step.is_of_order = !deal->order.empty() && row.subject == deal->order;
@@ -187,7 +208,9 @@ std::optional<Deal> deal_of(const ReadView& state, const contracts::Context& now
     if (payment &&
         std::ranges::all_of(row.movements, contracts::is_bookable, &journal::Movement::amount)) {
         step.sums = sums_of(row, payment->gross);
-        step.parts = parts_paid(state, now, *deal, *payment);
+        if (!order_suffices(*deal, detail)) {
+            step.parts = parts_paid(state, now, *deal, *payment);
+        }
     } else {
         step.is_too_large = true;
         step.sums.gross = step.sums.paid =

@@ -79,6 +79,27 @@ class IndexedGame {
         return scanned.size();
     }
 
+    // What the market's reports take from the steps that earn or refund.
+    [[nodiscard]] CellRows read_turnover(deals::Detail detail) const {
+        const auto block =
+            contracts::block_on(board_.state(), board_.chain(), last_, TimeMs{board_.now_ms()});
+        const contracts::Context now = contracts::question_context(block);
+        const journal::RowList all(all_);
+        reports::Reader supervisor;
+        supervisor.sees_everything = true;
+        CellRows cells;
+        const auto add = [&](const deals::Deal& deal, const deals::Step& step) {
+            if (step.is_trade || step.sums.net() != 0) {
+                cells.push_back({deal.order, deal.asset, deal.sector, deal.seller, deal.buyer});
+                cells.push_back(deals::sums_cells(step.sums));
+                cells.push_back(deals::sums_cells(deals::in_cash(step)));
+            }
+        };
+        REQUIRE(deals::each_step({board_.state(), {}, now, all, first_, supervisor},
+                                 {.detail = detail}, add));
+        return cells;
+    }
+
     // The last page fails unless the lines lead to the closing balance.
     [[nodiscard]] CellRows read_statement(const std::string& party, std::size_t size) const {
         const Amount opening(game::Board(board_.setup()).balance(party));
@@ -182,6 +203,8 @@ TEST_CASE("a party's pages hold what a scan of all rows finds", "[journal][deals
         const game::Game played = game::play_game(terms, seed, tally);
         const IndexedGame whole(played, Height{1});
         const IndexedGame pruned(played, Height{played.line.size() / 2});
+        CHECK((whole.read_turnover(deals::Detail::kTurnover) ==
+               whole.read_turnover(deals::Detail::kWhole)));
         for (const std::string& party : whole.parties()) {
             INFO("seed " << seed << ", party " << party);
             deal_rows += whole.compare_deals(party, /*is_supervisor=*/false);
