@@ -28,6 +28,7 @@ sanquan team join lake-ferry --network net/client.toml -o buyer.json --profile b
 sanquan team add buyer.json --label Purchasing --may spend --daily 500.00:CNY --as lake-ferry
 sanquan trace rain.csv --holder lake-ferry -o own.html --profile buyer
 says 'employees or servers' sanquan verify own.html
+says 'It was registered as an owner' sanquan trace rain.csv --holder lake-weather --as lake-weather
 
 sanquan right grant --asset Rainfall --holder platform-company --right OPERATION_MANAGEMENT \
     --action AGGREGATE PROCESS LIST PRICE SUBLICENSE --owners-share 3000 --until +400d --yes --as lake-weather
@@ -38,6 +39,11 @@ printf 'guest,nights\nG-1,2\n' > guests.csv
 sanquan sell guests.csv --title Guests --source personal "${terms[@]}"
 mv guests.csv found.csv
 says 'Guests (' sanquan trace found.csv --as lake-weather
+
+share=(--asset Rainfall --basis-points 2500 --yes --as lake-weather --also lake-ferry)
+sanquan trade shares --seller lake-weather --buyer lake-ferry --price 5.00:CNY --reference in "${share[@]}"
+sanquan trade shares --seller lake-ferry --buyer lake-weather --price 5.00:CNY --reference out "${share[@]}"
+says 'LAKE-FERRY.*former owner' sanquan trace rain.csv --as lake-weather
 """
 
 

@@ -186,13 +186,27 @@ class AssetParties {
         }
     }
 
-    // A delivery comes before its licence, and stays with the buyer if none follows.
-    void add_unlicensed(const deals::Deal& deal) {
-        if (deal.way == deals::Way::kOwnership && deal.standing == deals::Standing::kDone) {
-            if (PartyRow* row = row_of(deal.seller)) {
+    // A sale names one seller. Its co-owners are known by being paid, or by having bought a share.
+    void add_former_owners(const deals::Deal& deal) {
+        std::set<std::string> owners{deal.seller, deal.buyer};
+        for (const deals::Part& part : deal.parts) {
+            if (part.source == code_) {
+                owners.insert(part.payee);
+            }
+        }
+        for (const std::string& owner : owners) {
+            if (PartyRow* row = row_of(owner)) {
                 row->how.insert("former-owner");
                 add_files_until(*row, deal.time.value);
             }
+        }
+    }
+
+    // A delivery comes before its licence, and stays with the buyer if none follows.
+    void add_unlicensed(const deals::Deal& deal) {
+        if ((deal.way == deals::Way::kOwnership || deal.way == deals::Way::kShares) &&
+            deal.standing == deals::Standing::kDone) {
+            add_former_owners(deal);
             return;
         }
         const auto order = contracts::peek<wire::OrderRecord>(view_, keys::order(deal.order));

@@ -146,8 +146,9 @@ Result<boost::json::object> use_json(const ReadView& view, const contracts::Bloc
     }
     if (std::ranges::count(asset->owners(), question.holder, &wire::OwnershipShare::organisation) >
         0) {
-        ways.emplace_back(
-            way_to_use("OWNER", code_of_owner(view, block, question, access.edition)));
+        // A proof names the first way that passes, and a seller also holds a grant from itself.
+        const Code code = code_of_owner(view, block, question, access.edition);
+        ways.emplace(code == Code::kOk ? ways.begin() : ways.end(), way_to_use("OWNER", code));
     }
     const contracts::Access open = contracts::decide_access(view, block, access);
     if (open.terms && open.terms->basis == contracts::AccessBasis::kOpen) {
