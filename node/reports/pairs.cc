@@ -34,6 +34,17 @@ Cell rounded_quotient(deals::Sum dividend, deals::Sum divisor) {
     return accounting::magnitude_of((dividend + (divisor / 2)) / std::max<deals::Sum>(divisor, 1));
 }
 
+// Rounding must not turn a part into nothing or into the whole.
+Cell rounded_percent(deals::Sum part, deals::Sum whole) {
+    if (part > 0 && part * deals::kWholePercent < whole) {
+        return std::string("<1");
+    }
+    if (part < whole && (whole - part) * deals::kWholePercent < whole) {
+        return std::string(">99");
+    }
+    return rounded_quotient(part * deals::kWholePercent, whole);
+}
+
 deals::Sum usual_price_of(const deals::RankReason& reason) {
     return reason.kind == deals::RankReason::Kind::kAssetPrice ? reason.example->asset_price
                                                                : reason.example->sector_price;
@@ -51,7 +62,7 @@ Cell price_reason(const deals::RankReason& reason) {
                            : reason_with("One price was # times that of comparable assets.",
                                          "一笔成交价为同类资产价格的 # 倍。", {factor});
     }
-    const Cell share = rounded_quotient(price * deals::kWholePercent, usual);
+    const Cell share = rounded_percent(price, usual);
     return is_of_asset ? reason_with("One price was #% of the asset's usual price.",
                                      "一笔成交价为该资产通常价格的 #%。", {share})
                        : reason_with("One price was #% of that of comparable assets.",
@@ -62,9 +73,9 @@ Cell pair_reason(const deals::RankReason& reason, const deals::Business& busines
     using enum deals::RankReason::Kind;
     switch (reason.kind) {
         case kRefunds:
-            return reason_with(
-                "The buyer got back #% of what it paid.", "买方所付款项的 #% 已退回。",
-                {rounded_quotient(business.returned * deals::kWholePercent, business.paid)});
+            return reason_with("The buyer got back #% of what it paid.",
+                               "买方所付款项的 #% 已退回。",
+                               {rounded_percent(business.returned, business.paid)});
         case kSellersRefunds:
             return reason_with("Of the seller's # deals with all buyers, # had a refund.",
                                "卖方与各买方的 # 笔交易中，# 笔有退款。",
