@@ -7,6 +7,8 @@ import { usePages } from '../../shared/lists/paging';
 import type { PlanOffer } from './product';
 
 const ROWS = 20;
+// The node gives the largest 64-bit number as the end of a licence whose term stands still.
+const CLOCK_STOPPED = '18446744073709551615';
 const { asset, plans } = defineProps<{ asset: string; plans: PlanOffer[] }>();
 const customers = usePages(
   `/v1/assets/${asset}/customers`,
@@ -44,7 +46,8 @@ function planOf({ listing }: api.Customer): string {
             <tr v-for="customer in customers.items" :key="customer.holder">
               <td><PartyName :id="customer.holder" /></td>
               <td translate="no">{{ planOf(customer) }}</td>
-              <td>{{ date(customer.until_ms) }}</td>
+              <td v-if="String(customer.until_ms) === CLOCK_STOPPED">{{ t('暂停计时', 'Clock stopped') }}</td>
+              <td v-else>{{ date(customer.until_ms) }}</td>
               <td>
                 <a v-if="customer.order" :href="link('order', customer.order)">{{
                   t('查看或退款', 'See or refund')
