@@ -106,6 +106,7 @@ says 'is off sale' sanquan delist Rainfall --yes --as lake-weather
 again=$(sed -n 's/PRICE --term TERM/200元 --term 9d --wait/p' said)
 test -z "$(listings)"
 says 'already off sale' sanquan delist Rainfall --yes --as lake-weather
+says 'sanquan sell FILE .* --again' sanquan waiting --as lake-weather
 sanquan fetch Rainfall -o again.csv --as lake-ferry
 says ', on sale' $again
 listing=$(listings)

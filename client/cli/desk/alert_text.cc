@@ -34,7 +34,7 @@ std::string load_open_alerts_text(Context& context, client::LedgerClient& ledger
         return {};
     }
     const std::string command = "sanquan case list --status open" + visible(flag_with("as", as));
-    const auto answer = ledger.get("/v1/alert-cases?deals=true&status=open&limit=1");
+    const auto answer = ledger.get("/v1/alert-cases?deals=true&status=open&limit=1&lang=zh");
     if (!answer) {
         return context.say("This node could not count the open alerts. Try: {0}\n",
                            "该节点未能统计待处理的预警。请尝试：{0}\n", command);
@@ -45,9 +45,10 @@ std::string load_open_alerts_text(Context& context, client::LedgerClient& ledger
         for (const auto& row : member_objects(source, "rows")) {
             if (member_text(source, "name") == "counts" && member_text(row, "status") == "open") {
                 total += member_number(row, "alerts");
-                lines +=
-                    context.say("  {0}: {1}\n", "  {0}：{1} 条\n",
-                                visible(member_text(row, "rule")), member_number(row, "alerts"));
+                // An older node gives no Chinese name.
+                const char* name = context.chinese && row.contains("rule_zh") ? "rule_zh" : "rule";
+                lines += context.say("  {0}: {1}\n", "  {0}：{1} 条\n",
+                                     visible(member_text(row, name)), member_number(row, "alerts"));
             }
         }
     }

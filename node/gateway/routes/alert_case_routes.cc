@@ -1,6 +1,7 @@
 #include "node/gateway/routes/alert_case_routes.h"
 
 #include <algorithm>
+#include <array>
 #include <map>
 #include <utility>
 
@@ -13,6 +14,15 @@
 
 namespace sanquan::node {
 namespace {
+
+journal::Cell counted_rule_cell(alerts::Rule rule) {
+    constexpr std::array kChineseNames{
+#define SANQUAN_ALERT_RULE(Name, word, zh, sentence, sentence_zh) zh,
+#include "node/reports/alerts/rules.def"
+#undef SANQUAN_ALERT_RULE
+    };
+    return {std::string(word_of(rule)), kChineseNames.at(static_cast<std::size_t>(rule))};
+}
 
 // BOUND: of one request. Only alerts that the reader may see count, so the others move neither a count nor a cursor.
 constexpr std::size_t kCasesExaminedMax = 50'000;
@@ -157,7 +167,7 @@ class CasePage {
         const journal::Column number{"alerts", "预警数", journal::Type::kNumber};
         journal::Table counts{"counts", "分类统计", {{"rule", "规则"}, {"status", "状态"}, number}};
         for (const auto& [key, count] : counts_) {
-            counts.rows.push_back({word_of(key.first), status_cell(key.second), count});
+            counts.rows.push_back({counted_rule_cell(key.first), status_cell(key.second), count});
         }
         journal::Table currencies{"currencies", "分币种统计", {{"currency", "币种"}, number}};
         for (const auto& [currency, count] : currencies_) {

@@ -136,7 +136,8 @@ json::object step_json(const steps::Question& question, const steps::Step& step)
         }
         return shown;
     }
-    shown["command"] = step_command(words.command, question.asset, step.detail);
+    shown["command"] = step_command(words.command, question.asset, step.detail) +
+                       (step.kind == steps::Kind::kOffer ? step.detail : "");
     if (step.not_before_ms != 0) {
         shown["not_before_ms"] = std::to_string(step.not_before_ms);
     }

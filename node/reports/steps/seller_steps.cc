@@ -355,6 +355,11 @@ class SellerSteps {
         wire::Operation move;
         *move.mutable_create_listing() = planned_listing(least_price);
         Step step{.kind = Kind::kOffer, .by = {way_.seller}};
+        // `sanquan sell` undoes a withdrawal only when it is told to.
+        if (way_.last_listing && (way_.last_listing->status() == wire::DELISTED ||
+                                  way_.last_listing->status() == wire::LISTING_REVOKED)) {
+            step.detail = " --again";
+        }
         wire::ListingRecord listing;
         *listing.mutable_terms() = move.create_listing();
         if (is_outsider() || listing.terms().exchange().empty()) {
