@@ -5,7 +5,9 @@
 #include <set>
 #include <utility>
 
+#include "contracts/core/records.h"
 #include "ledger/codec/state_asset.pb.h"
+#include "ledger/codec/state_market.pb.h"
 #include "node/reports/deals/advances.h"
 #include "node/reports/deals/parts.h"
 #include "node/reports/deals/sight.h"
@@ -208,6 +210,19 @@ class Fold {
     std::vector<std::string> order_;
 };
 
+// Whether the row continues an order that this reader has got whole on an earlier page.
+bool is_of_earlier_page(const reports::Source& source, const journal::Selection& open,
+                        const Row& row) {
+    const std::string id = continued_deal(source.state, row);
+    if (id.empty() || open.deals.contains(id)) {
+        return false;
+    }
+    const auto order = contracts::peek<contracts::tables::Order>(source.state, id);
+    const std::string& reader = source.reader.organisation;
+    return order && (source.reader.sees_everything || reader == order->exchange() ||
+                     reader == order->seller() || reader == order->buyer());
+}
+
 // The order or grant with which the deal of `row` began.
 Result<Row> first_row_of(const reports::Source& source, const Deal& deal, const Row& row) {
     if (deal.id == id_of(row.place) || row.kind == Kind::kOrder || row.kind == Kind::kGrant) {
@@ -260,6 +275,9 @@ Result<std::vector<Deal>> page_of_deals(const reports::Source& source, const Que
     Fold fold;
     journal::Selection open;
     const auto add = [&](const Row& row) {
+        if (is_of_earlier_page(source, open, row)) {
+            return true;
+        }
         // A mere payee gets a step as a deal of its own, so even the step of an earlier deal may open one.
         auto deal = reading.admitted(row);
         const bool is_single = deal && deal->id == id_of(row.place);
