@@ -59,14 +59,16 @@ Code holding_bar(const ReadView& view, const contracts::Context& now,
     return bar;
 }
 
-bool was_given_by(const ReadView& view, const contracts::HeldLicence& licence,
-                  const std::string& seller) {
-    if (!licence.order.empty()) {
-        const auto order = contracts::peek<wire::OrderRecord>(view, keys::order(licence.order));
-        return order->seller() == seller || contracts::server_of(view, *order) == seller;
+bool was_given_by(const ReadView& view, const std::string& grant_id, const std::string& seller) {
+    const auto grant = contracts::peek<wire::GrantRecord>(view, keys::grant(grant_id));
+    if (grant->right() != wire::USAGE) {
+        return false;
     }
-    return contracts::peek<wire::GrantRecord>(view, keys::grant(licence.grant))->grantor() ==
-           seller;
+    if (grant->order().empty()) {
+        return grant->grantor() == seller;
+    }
+    const auto order = contracts::peek<wire::OrderRecord>(view, keys::order(grant->order()));
+    return order->seller() == seller || contracts::server_of(view, *order) == seller;
 }
 
 }  // namespace
@@ -134,12 +136,19 @@ std::optional<contracts::HeldLicence> running_licence(const ReadView& view,
                                                       const std::string& asset,
                                                       const std::string& holder,
                                                       const std::string& seller) {
+    const auto is_sellers = [&](const std::string& grant) {
+        return seller.empty() || was_given_by(view, grant, seller);
+    };
+    // The ends of licences cost far more to work out than their sellers.
+    const auto held = contracts::peek<wire::HolderRecord>(view, keys::right(asset, holder));
+    if (!held || std::ranges::none_of(held->grants(), is_sellers)) {
+        return std::nullopt;
+    }
     std::optional<contracts::HeldLicence> last;
     contracts::Holding holding = contracts::holding_of(view, now, asset, holder);
     for (contracts::HeldLicence& licence : holding.licences) {
         if (is_running_licence(licence, now.time) &&
-            (!last || licence.until_ms >= last->until_ms) &&
-            (seller.empty() || was_given_by(view, licence, seller))) {
+            (!last || licence.until_ms >= last->until_ms) && is_sellers(licence.grant)) {
             last = std::move(licence);
         }
     }
