@@ -75,6 +75,11 @@ std::set<FacetValue> facets_of(const CatalogueEntry& entry) {
 
 }  // namespace
 
+char search_rank(Relevance relevance, bool is_withdrawn) {
+    const char rank = relevance <= Relevance::kTitle ? '0' : '1';
+    return is_withdrawn ? '2' : rank;
+}
+
 void SearchTable::set_facets(Row& row, const CatalogueEntry& entry) {
     const std::set<FacetValue> values = facets_of(entry);
     row.is_withdrawn = entry.is_withdrawn();
@@ -257,8 +262,7 @@ Result<SearchResult> SearchTable::find(const SearchQuestion& question) {
                 ++counts[value];
             }
         }
-        const char rank = relevance <= Relevance::kTitle ? '0' : '1';
-        place.assign(1, row.is_withdrawn ? '2' : rank).append(row.asset());
+        place.assign(1, search_rank(relevance, row.is_withdrawn)).append(row.asset());
         const bool is_full = best.size() > question.limit;
         if (place > question.cursor && (!is_full || place < *best.rbegin())) {
             best.insert(place);

@@ -32,6 +32,9 @@ using FacetValue = std::pair<std::string_view, std::string>;  // one of kFacets,
 // How well a dataset matches, the best first.
 enum class Relevance : std::uint8_t { kTitleAsTyped, kTitle, kTextAsTyped, kText, kNone };
 
+// The digit before the asset code in a cursor.
+char search_rank(Relevance relevance, bool is_withdrawn);
+
 struct SearchQuestion {
     SearchWords words;
     std::vector<FacetValue> filters;

@@ -1,5 +1,7 @@
 #include "node/index/shop_index.h"
 
+#include <utility>
+
 #include "contracts/core/checks.h"
 #include "contracts/core/records.h"
 #include "contracts/market/listings/plans.h"
@@ -9,6 +11,8 @@
 #include "ledger/model/asset_code.h"
 #include "ledger/model/policy_keys.h"
 #include "ledger/model/state_keys.h"
+#include "node/index/catalogue_entry.h"
+#include "node/index/search_table.h"
 #include "node/reports/provided.h"
 
 namespace sanquan::node {
@@ -37,7 +41,10 @@ ShopRow make_shop_row(const StateSnapshot& state, const wire::ListingRecord& lis
             .price = contracts::amount_of(price),
             .currency = price.currency(),
             .frequency = frequency.empty() ? "irregular" : frequency,
-            .is_trial = plan->plan().trial()};
+            .is_trial = plan->plan().trial(),
+            .asset_cursor =
+                search_rank(Relevance::kTitle, load_entry(view, terms.asset()).is_withdrawn()) +
+                terms.asset()};
 }
 
 template <typename ByAsset, typename Visit>
@@ -60,22 +67,22 @@ void visit_among(const ByAsset& all, const std::optional<std::vector<std::string
 
 ShopIndex::ShopIndex(const LedgerService& ledger)
     : ledger_(ledger),
-      keys_(ledger, {.listed = {"listing/", keys::channel("")},
-                     .watched = {"listing/", "asset/", "dataset/", keys::channel(""),
-                                 keys::statements(reports::kPublicListingForm, "asset/"),
-                                 keys::statements(kProvisionForm, "asset/")},
-                     .read = std::bind_front(&ShopIndex::read, this),
-                     .clear = [this] {
-                         rows_.clear();
-                         datasets_.clear();
-                     }}) {}
+      keys_(ledger,
+            {.listed = {"listing/", keys::channel("")},
+             .watched = {"listing/", "asset/", "dataset/", "dataset-details/", keys::channel(""),
+                         keys::statements(reports::kPublicListingForm, "asset/"),
+                         keys::statements(kProvisionForm, "asset/")},
+             .read = std::bind_front(&ShopIndex::read, this),
+             .clear = [this] {
+                 sorted_.clear();
+                 rows_.clear();
+                 datasets_.clear();
+             }}) {}
 
 Status ShopIndex::walk(bool only_public, const Visitor& visit, bool with_datasets,
                        const std::optional<std::vector<std::string>>& among) {
     const std::lock_guard lock(mutex_);
-    if (!keys_.catch_up()) {
-        return fail(Code::kTimeout, "the node is reading the listings; ask again shortly");
-    }
+    SANQUAN_TRY(catch_up());
     const StateSnapshot state = ledger_.state();
     const bool has_form = reports::has_public_listings(*state.view, state.height.next());
     visit_among(rows_, among, [&](const std::string& asset, const auto& listings) {
@@ -94,6 +101,55 @@ Status ShopIndex::walk(bool only_public, const Visitor& visit, bool with_dataset
     return {};
 }
 
+Status ShopIndex::with_sorted(bool only_public,
+                              const std::function<void(const SortedOffers&)>& use) {
+    const std::lock_guard lock(mutex_);
+    SANQUAN_TRY(catch_up());
+    const StateSnapshot state = ledger_.state();
+    const bool has_form = reports::has_public_listings(*state.view, state.height.next());
+    if (std::exchange(has_form_, has_form) != has_form) {
+        sorted_.clear();
+    }
+    const auto [known, is_new] = sorted_.try_emplace(only_public, only_public, has_form);
+    SortedOffers& offers = known->second;
+    if (is_new) {
+        for (const auto& asset : rows_) {
+            for (const ShopEntry& listing : asset.second) {
+                offers.add(listing);
+            }
+        }
+        for (const ShopEntry& dataset : datasets_) {
+            offers.add(dataset);
+        }
+    }
+    offers.expire(state.time);
+    use(offers);
+    return {};
+}
+
+Status ShopIndex::catch_up() {
+    if (!keys_.catch_up()) {
+        return fail(Code::kTimeout, "the node is reading the listings; ask again shortly");
+    }
+    return {};
+}
+
+void ShopIndex::insert(Rows& rows, const std::string& id, ShopRow row) {
+    const ShopEntry& offer = *rows.emplace(id, std::move(row)).first;
+    for (auto& audience : sorted_) {
+        audience.second.add(offer);
+    }
+}
+
+void ShopIndex::erase(Rows& rows, const std::string& id) {
+    if (const auto offer = rows.find(id); offer != rows.end()) {
+        for (auto& audience : sorted_) {
+            audience.second.remove(*offer);
+        }
+        rows.erase(offer);
+    }
+}
+
 void ShopIndex::read(const StateSnapshot& state, const Bytes& key, const Bytes& value) {
     if (key.starts_with("listing/")) {
         put(state, value);
@@ -106,7 +162,7 @@ void ShopIndex::read(const StateSnapshot& state, const Bytes& key, const Bytes& 
 
 void ShopIndex::put_dataset(const StateSnapshot& state, const std::string& asset) {
     const ReadView& view = *state.view;
-    datasets_.erase(asset);
+    erase(datasets_, asset);
     if (!contracts::exists(view, keys::channel(asset))) {
         return;
     }
@@ -114,11 +170,12 @@ void ShopIndex::put_dataset(const StateSnapshot& state, const std::string& asset
     const auto provision = reports::provision_of(view, contracts::question_context(block), asset);
     if (provision && reports::is_in_shop(*provision)) {
         const auto entry = contracts::peek<wire::DatasetRecord>(view, keys::dataset(asset));
-        ShopRow& row = datasets_[asset];
+        ShopRow row;
         row.sector = sector_of(asset);
         row.created_ms = provision->made_ms;
         row.frequency = reports::provided_frequency(contracts::or_blank(entry)->dataset());
         row.way = provision->way;
+        insert(datasets_, asset, std::move(row));
     }
 }
 
@@ -128,9 +185,9 @@ void ShopIndex::put(const StateSnapshot& state, const Bytes& value) {
         return;
     }
     auto& listings = rows_[listing.terms().asset()];
-    listings.erase(listing.id());
+    erase(listings, listing.id());
     if (listing.status() == wire::LISTED && state.time.value < listing.terms().valid_until_ms()) {
-        listings[listing.id()] = make_shop_row(state, listing);
+        insert(listings, listing.id(), make_shop_row(state, listing));
     }
     if (listings.empty()) {
         rows_.erase(listing.terms().asset());
@@ -139,8 +196,10 @@ void ShopIndex::put(const StateSnapshot& state, const Bytes& value) {
 
 void ShopIndex::read_again(const StateSnapshot& state, const std::string& asset) {
     if (auto known = rows_.extract(asset)) {
-        for (const auto& listing : known.mapped()) {
-            put(state, state.view->get(keys::listing(listing.first)).value_or(Bytes()));
+        while (!known.mapped().empty()) {
+            const std::string id = known.mapped().begin()->first;
+            erase(known.mapped(), id);
+            put(state, state.view->get(keys::listing(id)).value_or(Bytes()));
         }
     }
 }

@@ -1,8 +1,6 @@
 // The listings whose status is LISTED, and the datasets that are open or on application, one short row each, in memory. Thread-safe.
 #pragma once
 
-#include <cstddef>
-#include <cstdint>
 #include <functional>
 #include <map>
 #include <mutex>
@@ -10,25 +8,11 @@
 #include <string>
 #include <vector>
 
-#include "ledger/base/amount.h"
-#include "ledger/model/provision.h"
 #include "node/index/followed_keys.h"
+#include "node/index/sorted_offers.h"
 #include "node/ledger_service.h"
-#include "node/reports/public_listing.h"
 
 namespace sanquan::node {
-
-struct ShopRow {
-    std::string sector;
-    std::uint64_t created_ms = 0;
-    std::uint64_t valid_until_ms = 0;
-    reports::Publicity publicity;
-    Amount price;           // of the licence, or else of its calls or of one download
-    std::string currency;   // empty if all of these are free
-    std::string frequency;  // a subscription's period or "irregular"; otherwise "once" or "calls"
-    bool is_trial = false;
-    std::optional<ProvisionWay> way = {};  // none for a listing
-};
 
 class ShopIndex {
   public:
@@ -43,17 +27,26 @@ class ShopIndex {
     // With `among`, which is sorted, it looks only at those assets.
     Status walk(bool only_public, const Visitor& visit, bool with_datasets = false,
                 const std::optional<std::vector<std::string>>& among = {});
+    // The offers of a walk with datasets, sorted. They may be used only during `use`.
+    Status with_sorted(bool only_public, const std::function<void(const SortedOffers&)>& use);
 
   private:
+    using Rows = std::map<std::string, ShopRow>;
+
+    Status catch_up();
+    void insert(Rows& rows, const std::string& id, ShopRow row);
+    void erase(Rows& rows, const std::string& id);
     void read(const StateSnapshot& state, const Bytes& key, const Bytes& value);
     void put_dataset(const StateSnapshot& state, const std::string& asset);
     void put(const StateSnapshot& state, const Bytes& value);
     void read_again(const StateSnapshot& state, const std::string& asset);
 
     const LedgerService& ledger_;
-    std::mutex mutex_;                                            // guards what follows
-    std::map<std::string, std::map<std::string, ShopRow>> rows_;  // by asset and listing
-    std::map<std::string, ShopRow> datasets_;
+    std::mutex mutex_;                  // guards what follows
+    std::map<std::string, Rows> rows_;  // by asset and listing
+    Rows datasets_;
+    std::map<bool, SortedOffers> sorted_;  // by `only_public`, from the first question on
+    bool has_form_ = false;                // when they were sorted
     FollowedKeys keys_;
 };
 

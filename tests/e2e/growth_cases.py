@@ -49,6 +49,26 @@ def grows_too_fast(before: Cost, after: Cost, *, is_total: bool = False) -> bool
     return after.records > GROWTH_MAX * answer_growth * before.records + RECORDS_BESIDES
 
 
+def whole_list(reader: Reader, target: str, *members: str) -> list[object]:
+    """These members of every page."""
+    pages = [reader.get(target).json()]
+    while cursor := pages[-1].get("next_cursor"):
+        pages.append(reader.get(f"{target}&cursor={cursor}").json())
+    return [page[member] for page in pages for member in members]
+
+
+def check_sorted_offers(network: Network) -> None:
+    """An empty search, or asking for facets, makes the node visit every offer. That must change no page."""
+    reader = Reader(network, READERS["member"])
+    for query in ("order=newest", "order=cheapest", "order=dearest&sector=S01", "order=dearest&currency=USD&frequency=once"):
+        kept, visited = (whole_list(reader, f"/v1/shop?way=all&limit=30&{query}{more}",
+                                    "sequence", "total", "ways", "sectors", "frequencies")
+                         for more in ("", "&q="))
+        expect(f"the shop's pages agree for {query}: {kept} and {visited}", kept == visited)
+    kept, visited = (whole_list(reader, f"/v1/assets?for_sale=true&limit=30{more}", "assets", "total") for more in ("", "&facets=true"))
+    expect("the pages of assets for sale agree", kept == visited)
+
+
 def records_read(bin_dir: pathlib.Path) -> None:
     """With eight times the deals, no GET route reads many more records, unless its answer has grown too."""
     with Network(bin_dir, kind="demo", flags=("--policy", "yunnan")) as network:
@@ -60,6 +80,8 @@ def records_read(bin_dir: pathlib.Path) -> None:
         few = measure(network, targets)
         market.grow(MANY_DEALS)
         many = measure(network, targets)
+        market.play.do(READERS["member"], "change_listing", listing=market.names["listing"], change="PAUSE")
+        check_sorted_offers(network)
     census = "regulator /v1/reports/catalogue"
     expect("the count notices a route that reads every asset", grows_too_fast(few[census], many[census]))
     growing = [f"{request}: {few[request]}, then {many[request]}" for request in few

@@ -34,8 +34,6 @@ constexpr double kOffersPerToken = 20;
 // A listing's score, time and id; the greatest comes first. A cursor joins them with "_", and leaves out a score of 0.
 using ShopPlace = std::tuple<Amount, std::uint64_t, std::string>;
 
-enum class ShopOrder : std::uint8_t { kNewest, kRelevance, kCheapest, kDearest };
-
 struct ShopQuestion {
     std::optional<std::string> way;
     std::optional<std::string> sector;
@@ -65,12 +63,7 @@ struct ShopQuestion {
         if (order == ShopOrder::kRelevance) {
             return Amount(relevance);
         }
-        if (order == ShopOrder::kNewest || !can_compare(row)) {
-            return {};
-        }
-        return order == ShopOrder::kCheapest
-                   ? Amount(UINT64_MAX).minus(row.price).value_or(Amount())
-                   : row.price.plus(Amount(1)).value_or(row.price);
+        return can_compare(row) ? price_score(order, row) : Amount();
     }
 
     // The only assets that can match; nothing stands for all.
@@ -180,40 +173,82 @@ Result<ShopQuestion> read_shop_question(SearchIndex& index, const Call& call,
     return question;
 }
 
+std::string_view shop_way_of(const ShopRow& row) { return row.way ? word_of(*row.way) : "sale"; }
+
+// Counts offers that are like `row`, and returns whether they belong in the list.
+bool count_shop_offers(const ShopQuestion& question, const ShopRow& row, std::size_t count,
+                       ShopMatches& matches) {
+    const bool fits_sector = !question.sector || *question.sector == row.sector;
+    const bool fits_frequency = !question.frequency || *question.frequency == row.frequency;
+    const std::string_view way = shop_way_of(row);
+    matches.ways[way] += fits_sector && fits_frequency ? count : 0;
+    if (question.way != "all" && question.way.value_or("sale") != way) {
+        return false;
+    }
+    if (fits_frequency) {
+        matches.sectors.insert(row.sector);
+    }
+    if (fits_sector && matches.frequencies.size() < kShopFrequenciesMax) {
+        matches.frequencies.insert(row.frequency);
+    }
+    matches.total += fits_sector && fits_frequency ? count : 0;
+    return fits_sector && fits_frequency;
+}
+
+// Returns false if the offer lies beyond what this request may read.
+bool keep_shop_offer(const ShopQuestion& question, const ShopPlaceView& place, const ShopRow& row,
+                     ShopMatches& matches) {
+    if (matches.best.size() == question.limit + kStoppedOffersMax) {
+        matches.has_more = true;
+        const auto last = std::prev(matches.best.end());
+        if (place < ShopPlaceView(last->first)) {
+            return false;
+        }
+        matches.best.erase(last);
+    }
+    matches.best.emplace(ShopPlace(place), shop_way_of(row));
+    return true;
+}
+
+void match_shop_group(const ShopQuestion& question, const SortedOffers::Group& group,
+                      ShopMatches& matches) {
+    const SortedOffers::Sequence& newest = group.at(ShopOrder::kNewest);
+    const ShopRow& sample = (*newest.begin())->second;
+    if (!count_shop_offers(question, sample, newest.size(), matches)) {
+        return;
+    }
+    const bool is_scored = question.order != ShopOrder::kRelevance && question.can_compare(sample);
+    const SortedOffers::Sequence& offers = is_scored ? group.at(question.order) : newest;
+    auto next =
+        question.before ? offers.upper_bound(ShopPlaceView(*question.before)) : offers.begin();
+    while (next != offers.end() &&
+           keep_shop_offer(question, offers.key_comp().place(*next), (*next)->second, matches)) {
+        ++next;
+    }
+}
+
 Result<ShopMatches> match_offers(ShopIndex& index, const ShopQuestion& question, bool only_public) {
     ShopMatches matches;
-    const auto note = [&](const std::string& asset, const std::string& id, const ShopRow& row) {
-        const auto relevance = question.relevance_of(asset);
-        if (!relevance || !question.fits_price(row)) {
-            return;
-        }
-        const bool fits_sector = !question.sector || *question.sector == row.sector;
-        const bool fits_frequency = !question.frequency || *question.frequency == row.frequency;
-        const std::string_view way = row.way ? word_of(*row.way) : "sale";
-        matches.ways[way] += fits_sector && fits_frequency ? 1U : 0U;
-        if (question.way && question.way != "all" && question.way != way) {
-            return;
-        }
-        if (fits_frequency) {
-            matches.sectors.insert(row.sector);
-        }
-        if (fits_sector && matches.frequencies.size() < kShopFrequenciesMax) {
-            matches.frequencies.insert(row.frequency);
-        }
-        if (!fits_sector || !fits_frequency) {
-            return;
-        }
-        ++matches.total;
-        const Amount score = question.score_of(row, *relevance);
-        if (!question.before || std::tie(score, row.created_ms, id) < *question.before) {
-            matches.best.emplace(ShopPlace(score, row.created_ms, id), way);
-        }
-        if (matches.best.size() > question.limit + kStoppedOffersMax) {
-            matches.best.erase(std::prev(matches.best.end()));
-            matches.has_more = true;
+    const auto note_groups = [&](const SortedOffers& offers) {
+        for (const auto& group : offers.groups()) {
+            match_shop_group(question, group.second, matches);
         }
     };
-    SANQUAN_TRY(index.walk(only_public, note, question.way.has_value(), question.candidates()));
+    const auto note = [&](const std::string& asset, const std::string& id, const ShopRow& row) {
+        const auto relevance = question.relevance_of(asset);
+        if (!relevance || !question.fits_price(row) ||
+            !count_shop_offers(question, row, 1, matches)) {
+            return;
+        }
+        const ShopPlaceView place(question.score_of(row, *relevance), row.created_ms, id);
+        if (!question.before || place < ShopPlaceView(*question.before)) {
+            keep_shop_offer(question, place, row, matches);
+        }
+    };
+    const auto candidates = question.candidates();
+    const bool splits_groups = candidates || question.min_price || question.max_price;
+    SANQUAN_TRY(splits_groups ? index.walk(only_public, note, question.way.has_value(), candidates)
+                              : index.with_sorted(only_public, note_groups));
     return matches;
 }
 
