@@ -16,7 +16,7 @@ Indexes::Indexes(const LedgerService& ledger, std::unique_ptr<KvStore> store,
     : history_(ledger, std::move(store), folder),
       pace_(ledger, history_),
       alerts_(ledger, history_, folder_beside(folder, "-alerts")),
-      search_(ledger, follower_, folder_beside(folder, "-search")),
+      search_(ledger, search_follower_, folder_beside(folder, "-search")),
       shop_(ledger),
       provisions_(ledger),
       subjects_(ledger, folder_beside(folder, "-subjects")) {

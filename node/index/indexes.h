@@ -23,7 +23,10 @@ class Indexes {
             const std::filesystem::path& folder);
     Indexes(const Indexes&) = delete;
     Indexes& operator=(const Indexes&) = delete;
-    ~Indexes() { follower_.stop(); }
+    ~Indexes() {
+        follower_.stop();
+        search_follower_.stop();
+    }
 
     [[nodiscard]] HistoryIndex& history() { return history_; }
     [[nodiscard]] AlertIndex& alerts() { return alerts_; }
@@ -34,6 +37,7 @@ class Indexes {
 
   private:
     Follower follower_;
+    Follower search_follower_;  // The first search must not wait for the rebuilds after an upgrade.
     HistoryIndex history_;
     HistoryPace pace_;
     AlertIndex alerts_;
