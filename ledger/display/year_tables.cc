@@ -2,11 +2,11 @@
 
 #include <algorithm>
 #include <cstdint>
-#include <cstdlib>
 #include <functional>
 #include <map>
 #include <sstream>
 
+#include "ledger/base/amount.h"
 #include "ledger/base/assert.h"
 #include "ledger/base/number.h"
 #include "ledger/display/paper.h"
@@ -117,15 +117,36 @@ ReportSheet in_currency(ReportSheet sheet, const std::string& currency) {
     return sheet;
 }
 
-// Only for drawing: the figures that people read never pass through floating point.
-double bar_length(const ReportSheet& sheet, const books::Row& row, std::string_view column) {
-    std::string decimal = cell_named(sheet, row, column).text;
-    std::erase(decimal, ',');
-    return std::strtod(decimal.c_str(), nullptr);
+// As wide as an Amount, and signed because refunds may exceed sales.
+__extension__ using BarLength = __int128;
+
+// In minor units: a chart has one currency, so all its amounts have the same number of decimals.
+BarLength bar_length(const ReportSheet& sheet, const books::Row& row, std::string_view column) {
+    constexpr auto kLongest = static_cast<BarLength>(Amount::kMax);
+    const std::string decimal = cell_named(sheet, row, column).text;
+    BarLength length = 0;
+    for (const char digit : decimal) {
+        if (digit >= '0' && digit <= '9') {
+            length = length < kLongest / 10 ? 10 * length + (digit - '0') : kLongest;
+        }
+    }
+    return decimal.starts_with('-') ? -length : length;
+}
+
+// With one decimal. Huge amounts are divided first, so that nothing overflows.
+std::string bar_percent(BarLength length, BarLength longest) {
+    constexpr int kWhole = 1000;
+    if (length <= 0 || longest <= 0) {
+        return "0";
+    }
+    length = std::min(length, longest);
+    const auto tenths = static_cast<int>(longest > INT64_MAX ? length / (longest / kWhole)
+                                                             : length * kWhole / longest);
+    return std::to_string(tenths / 10) + '.' + std::to_string(tenths % 10);
 }
 
 std::vector<std::string> bars_of(const ReportSheet& sheet) {
-    double longest = 0;
+    BarLength longest = 0;
     for (const books::Row& row : sheet.rows) {
         longest = std::max(longest, bar_length(sheet, row, "value"));
     }
@@ -134,9 +155,8 @@ std::vector<std::string> bars_of(const ReportSheet& sheet) {
         std::string& svg = bars.emplace_back("<svg aria-hidden=true>");
         for (const auto& [column, colour] :
              {std::pair("value", "#c3d3e6"), std::pair("net", "#1f4e86")}) {
-            const double share = longest > 0 ? bar_length(sheet, row, column) / longest : 0;
             svg.append("<rect height=100% width=")
-                .append(std::to_string(std::max(0.0, 100 * share)));
+                .append(bar_percent(bar_length(sheet, row, column), longest));
             svg.append("% fill=").append(colour).append(" />");
         }
         svg += "</svg>";

@@ -35,6 +35,28 @@ TEST_CASE("year paper: a long table drops zeros, is cut, and totals all rows", "
     }
 }
 
+TEST_CASE("year paper: bars are in proportion, also beyond 64 bits", "[display]") {
+    for (const std::string rest : {".00", ",000,000,000,000,000,000,000,000,000,000,000.00"}) {
+        books::ReportSheet sellers{"market-day/sellers",
+                                   "",
+                                   {{"party", ""}, {"currency", ""}, {"value", ""}, {"net", ""}}};
+        const auto money = [&](const char* first) {
+            return books::Cell{first + rest, books::CellKind::kMoney};
+        };
+        sellers.rows.emplace_back().cells = {{"Large"}, {"CNY"}, money("800"), money("100")};
+        books::ReportSheet totals = sellers;
+        totals.name = "market-day/totals";
+        sellers.rows.emplace_back().cells = {{"Small"}, {"CNY"}, money("4"), money("-40")};
+        const std::string page = year_paper({.year = "2026", .sheets = {totals, sellers}});
+        std::size_t at = 0;
+        for (const char* next : {"width=100.0%", "width=12.5%", "width=0.5%", "width=0%"}) {
+            INFO(next);
+            at = page.find(next, at);
+            REQUIRE(at != std::string::npos);
+        }
+    }
+}
+
 TEST_CASE("year paper: hidden alerts are not counted as none", "[display]") {
     const std::string page =
         year_paper({.year = "2026", .left_out = {{"alerts", Code::kForbidden}}});
