@@ -158,16 +158,20 @@ def time_goals(sides: Sequence[Side], options: argparse.Namespace) -> None:
 
 def ask_inboxes(readers: Sequence[Reader]) -> tuple[float, float, int]:
     """Each reader connects and asks once, evenly over a minute. Returns p50 and p99 on the wall clock, and the number refused."""
-    began = time.monotonic()
+    began, abandoned = time.monotonic(), threading.Event()
 
     def ask(number: int) -> tuple[float, bool]:
         due = began + 60 * (number + 1) / len(readers)
-        time.sleep(max(0, due - time.monotonic()))
+        if abandoned.wait(due - time.monotonic()):
+            raise concurrent.futures.CancelledError
         with contextlib.closing(readers[number]) as reader:
             status = reader.ask(INBOX).status
         return 1000 * (time.monotonic() - due), status != 200
     with concurrent.futures.ThreadPoolExecutor(64) as pool:
-        times, refusals = zip(*pool.map(ask, range(len(readers))), strict=True)
+        try:
+            times, refusals = zip(*pool.map(ask, range(len(readers))), strict=True)
+        finally:
+            abandoned.set()  # after a failure or Ctrl-C, no reader waits for its turn
     return median(times), quantiles(times, n=100, method="inclusive")[-1], sum(refusals)
 
 
