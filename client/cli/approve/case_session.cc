@@ -56,7 +56,7 @@ class CaseSession {
         }
         SANQUAN_TRY(drop_changed());
         SANQUAN_TRY(make_decisions());
-        const Status sent = send_decisions(context_, ledger_, office_, decisions_);
+        Status sent = send_decisions(context_, ledger_, office_, decisions_);
         if (sent || !context_.json) {
             show(context_, outcome_json(), outcome_text());
         }

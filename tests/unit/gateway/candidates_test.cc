@@ -68,8 +68,9 @@ StateWrites seeded_market(unsigned seed) {
 std::vector<std::string> paged_ids(RoutedLedger& api, const std::string& who,
                                    const std::string& target, const char* name, const char* id) {
     std::vector<std::string> ids;
+    const std::string first_page = target + "&limit=17";
     for (std::string cursor;;) {
-        const auto page = api.get(who, target + "&limit=17" + cursor);
+        const auto page = api.get(who, first_page + cursor);
         for (const auto& item : page.at(name).as_array()) {
             ids.emplace_back(item.at(id).as_string());
         }

@@ -114,7 +114,7 @@ class IndexedGame {
         };
         CellRows rows;
         for (std::optional at = accounting::StatementCursor(); at;) {
-            const auto page = accounting::statement_page(source, walk, span, *at, size);
+            const auto page = accounting::statement_page(source, walk, span, at, size);
             REQUIRE(page);
             REQUIRE(page->table.rows.size() <= size);
             accounting::append(rows, page->table.rows);
