@@ -47,7 +47,7 @@ class SortedOffers {
         ShopOrder order;
 
         [[nodiscard]] ShopPlaceView place(const ShopEntry* offer) const;
-        static const ShopPlaceView& place(const ShopPlaceView& given) { return given; }
+        static ShopPlaceView place(const ShopPlaceView& given) { return given; }
         bool operator()(const auto& a, const auto& b) const { return place(a) > place(b); }
     };
     using Sequence = std::set<const ShopEntry*, Earlier>;
