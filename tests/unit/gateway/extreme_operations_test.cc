@@ -166,12 +166,13 @@ void read_every_table(RoutedLedger& api, const std::string& who) {
                                        "/v1/deals?table=steps&",
                                        "/v1/waiting?within=36500&",
                                        "/v1/reports/descendants?asset=" + extreme_asset() + "&"};
-    for (const char* report : {"market-day", "pairs", "catalogue", "platforms", "targets", "plan",
+    for (const char* report : {"market-day", "catalogue", "platforms", "targets", "plan",
                                "requests", "disclosure", "scorecard", "due"}) {
         tables.push_back("/v1/reports/" + std::string(report) + "?");
     }
     if (who == "X-IA") {
-        tables.insert(tables.end(), {"/v1/reports/money?", "/v1/reports/alerts?"});
+        tables.insert(tables.end(),
+                      {"/v1/reports/money?", "/v1/reports/alerts?", "/v1/reports/pairs?"});
     }
     for (const std::string& table : tables) {
         CAPTURE(who, table);
