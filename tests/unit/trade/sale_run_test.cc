@@ -270,7 +270,7 @@ TEST_CASE_METHOD(SaleWorld, "calls pay a fee, and co-owners must agree to cheape
 TEST_CASE_METHOD(SaleWorld, "the owners' price of a call binds their operator", "[sell]") {
     const std::string asset = sell(api_terms({{"operator", "PC"}})).file.asset;
     decide();
-    CHECK(sell(api_terms({})).signed_steps == SignedSteps{"grant"});
+    CHECK(sell(api_terms({})).signed_steps == SignedSteps{"single-share", "grant"});
     check_refused(api_terms({{"call-price", "0.03:CNY"}}), Code::kTermsFixed, "right revoke");
     request.party.id = "PC";
     CHECK(sell(api_terms({{"asset", asset}})).listed.has_value());

@@ -92,7 +92,7 @@ TEST_CASE_METHOD(SaleWorld, "an operator lists a series, and its owner describes
     const std::string asset =
         sell(first_terms({{"updates", "daily"}, {"operator", "PC"}})).file.asset;
     decide();
-    CHECK(sell().signed_steps == SignedSteps{"grant"});
+    CHECK(sell().signed_steps == SignedSteps{"single-share", "grant"});
     request.party.id = "PC";
     request.party.also = {"OW1"};
     CHECK(put_on_sale({{"asset", asset}}).listed.value().plan().subscription());
