@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { after, before, test } from 'node:test';
 import { fileOf, openDesk } from './clerk.mjs';
-import { barriers, sidewaysScrolling, wrongWords } from './proofreader.mjs';
+import { barriers, sidewaysScrolling, watchReads, wrongWords } from './proofreader.mjs';
 import { startStage } from './stage.mjs';
 import { cast, Story } from './story.mjs';
 
@@ -20,11 +20,16 @@ const findings = [];
 let stage, story, bureau, platform, codes;
 
 const approve = (office, subject) => stage.play('cli', ['approve', subject, '--wait', '--as', office]);
-const desk = (who, address = '#/products') => openDesk(stage, who, { address, language: 'zh' });
 const entrusted = async () => (await stage.play('get', ['/v1/provisions?side=provider', BUREAU])).provisions;
 const shownCode = ({ page }) => page.url().split('/').pop();
 
-async function read({ page }, name) {
+async function desk(who, address = '#/products') {
+  const clerk = await openDesk(stage, who, { address, language: 'zh' });
+  return Object.assign(clerk, { settled: watchReads(clerk.page) });
+}
+
+async function read({ page, settled }, name) {
+  await settled();
   await page.waitForFunction(() => !document.querySelector('[aria-busy=true]:not(button), .el-message'));
   findings.push(...(await wrongWords(page, 'zh')));
   await stage.shot(page, `entrust-${name}`);
