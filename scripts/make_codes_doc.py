@@ -52,7 +52,8 @@ def collect(root, problems):
 def render(codes):
     lines = [
         "# Codes · 代码表", "",
-        "Every refusal and error has a code. Its number and name never change once released, because receipts are hashed",
+        "Every refusal and error has a code, which a command such as `sanquan explain KEY_REVOKED` explains.",
+        "A code's number and name never change once released, because receipts are hashed",
         "with them. `scripts/make_codes_doc.py` generates this page from `ledger/base/codes/`. Each heading is a `group`.",
     ]
     for group, (name, meaning, meaning_zh) in GROUPS.items():

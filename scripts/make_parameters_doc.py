@@ -34,9 +34,11 @@ def collect(root, problems):
 def render(parameters):
     lines = [
         "# Rule parameters", "",
-        "A parameter has the default of its chain's profile, demo or production, unless the genesis names another value.",
-        "The leading group can change it by proposal, within the bounds. Names end in their unit. A period is a second on a",
-        "demo chain and a [working day](forms.md#public-holidays) on a production chain.", "",
+        "Parameters are the figures in the ledger's rules. For example, `asset.notice_periods` is 10, so others have ten working days",
+        "to object to a registration. A network starts with the defaults, unless its genesis gives other values.",
+        "The leading group can change a parameter within its bounds, with `sanquan govern propose --parameter`.", "",
+        "Names end in their unit. A day has 86,400,000 ms, and 100 basis points are 1 %. A period is a",
+        "[working day](forms.md#public-holidays) on a production network, and a second on a demo network.", "",
         f"`scripts/make_parameters_doc.py` generates this page from `{SOURCE}`.",
     ]
     for version in sorted({parameter[1] for parameter in parameters}):

@@ -51,7 +51,8 @@ INTRODUCTION = """\
 
 Sanquan implements Yunnan's 2017 guidance on opening and developing big data (关于重点行业和领域大数据开放开发工作的指导意见).
 We read it as {rows} rows. The guidance states aims, so the mechanisms, periods and price
-thresholds are this project's choices.
+thresholds are this project's choices. For example, row 1 keeps each authority to its own sector, so the ledger refuses
+a certificate from another sector's authority with `NOT_ASSET_AUTHORITY`.
 
 | status | rows | meaning |
 |---|---|---|

@@ -23,7 +23,7 @@ def check_manual(manual):
     kept = {(page.relative_to(manual), target) for page, target in local_links(manual)}
     for page, target in local_links(SOURCE / "docs"):
         assert ".md" not in target or (page.relative_to(SOURCE), target) in kept, f"{page} has lost its link to {target}"
-    for page in [manual / "docs/reference/journal.md", *(manual / "docs/operate").glob("*.md"), *(manual / "docs/trade").glob("*.md")]:
+    for page in [manual / "docs/reference/watch.md", *(manual / "docs/operate").glob("*.md"), *(manual / "docs/trade").glob("*.md")]:
         for script in re.findall(r"\bscripts/\w+\.py", page.read_text(encoding="utf-8")):
             assert os.access(manual / script, os.X_OK), f"{page.name} tells its reader to run {script}, which is not installed"
 
