@@ -264,9 +264,10 @@ Result<std::set<std::string>> HistoryIndex::currencies_of(const std::string& par
 }
 
 Result<Interests> HistoryIndex::interests_of(const std::string& party, Height height,
-                                             const IsOwnAsset& is_own) const {
+                                             const IsOwnAsset& is_own,
+                                             const std::set<std::string>& sectors) const {
     SANQUAN_TRY_ASSIGN(const std::uint64_t generation, reach(height));
-    auto interests = load_interests(store_, party, is_own);
+    auto interests = load_interests(store_, party, is_own, sectors);
     SANQUAN_TRY(check_generation(generation));
     return interests;
 }

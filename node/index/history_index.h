@@ -68,7 +68,8 @@ class HistoryIndex final : public journal::Journal {
                          const journal::Visitor& visit) const;
     // As load_interests, in the blocks up to `height` at least; errors as walk().
     Result<Interests> interests_of(const std::string& party, Height height,
-                                   const IsOwnAsset& is_own) const;
+                                   const IsOwnAsset& is_own,
+                                   const std::set<std::string>& sectors) const;
     // As block_at_distance (index_walk.h), for blocks that the ledger has; errors as walk().
     Result<Height> page_end(Height start, Height last, std::uint64_t size) const;
     // The currencies in which the party's balance has moved, in the blocks up to `height` at least; errors as walk().

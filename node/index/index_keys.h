@@ -6,9 +6,9 @@
 //          "j" height(8) -> rows                  for every block from "g" on, so that a gap shows
 //          "n" height(8) -> size(8)               of the ledger up to that block, see index_walk.h
 //          list(1) subject 0x00 height(8) transaction(4) operation(4)   in the narrowest HistoryList only
-//          ("P" party | "A" asset | "K" kind | "D" deal | "R" reference) 0x00 span(8)   blocks that have such a row
+//          ("P" party | "A" asset | "S" sector | "K" kind | "D" deal | "R" reference) 0x00 span(8)   blocks that have such a row
 //              -> a bit for each block of the span that has none(2); "R" leaves it empty
-//          ("o" owner or officer | "y" payee | "u" source) 0x00 asset   see interests.h
+//          ("o" owner or officer | "y" payee | "u" source or its sector) 0x00 asset   see interests.h
 //          "s" -> key of the state                the interests after it are still to be recovered
 //          "b" party 0x00 currency                a balance that has moved
 //          "m" asset                              an asset whose price is or was shared
@@ -21,7 +21,7 @@
 namespace sanquan::node::index_keys {
 
 // Raise it whenever keys, rows or their derivation change.
-constexpr ByteView kVersion = "8";
+constexpr ByteView kVersion = "9";
 
 constexpr ByteView kChain = "c";
 constexpr ByteView kHeight = "h";
@@ -32,6 +32,7 @@ constexpr char kRows = 'j';
 constexpr char kSize = 'n';
 constexpr char kParty = 'P';
 constexpr char kAsset = 'A';
+constexpr char kSector = 'S';
 constexpr char kKind = 'K';
 constexpr char kReference = 'R';
 constexpr char kDeal = 'D';

@@ -38,9 +38,12 @@ Result<std::vector<std::pair<Bytes, Bytes>>> IndexStore::scan(const KvRange& ran
     return with_store([&](const KvStore& store) { return store.scan(range); });
 }
 
+Result<std::optional<Bytes>> IndexStore::find(ByteView key) const {
+    return with_store([&](const KvStore& store) { return store.get(key); });
+}
+
 Result<Bytes> IndexStore::get(ByteView key) const {
-    SANQUAN_TRY_ASSIGN(const auto value,
-                       with_store([&](const KvStore& store) { return store.get(key); }));
+    SANQUAN_TRY_ASSIGN(const auto value, find(key));
     return value.value_or(Bytes());
 }
 

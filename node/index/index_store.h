@@ -25,6 +25,7 @@ class IndexStore {
         : store_(std::move(store)), folder_(std::move(folder)) {}
 
     Result<std::vector<std::pair<Bytes, Bytes>>> scan(const KvRange& range) const;
+    Result<std::optional<Bytes>> find(ByteView key) const;
     // The value, or empty bytes.
     Result<Bytes> get(ByteView key) const;
     // Durable on return: otherwise a power cut could keep a later batch and lose an earlier one.

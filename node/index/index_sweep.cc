@@ -8,7 +8,7 @@ namespace sanquan::node {
 namespace {
 
 // The first bytes of the keys that name a block or a span (index_keys.h).
-constexpr std::string_view kSweptLists = "jnedpPAKRD";
+constexpr std::string_view kSweptLists = "jnedpPASKRD";
 constexpr std::size_t kKeysPerSweepStep = 4'096;
 constexpr std::size_t kRowsPerSweepStep = 64;  // each holds a whole block's
 constexpr std::size_t kStepsPerCompaction = 64;

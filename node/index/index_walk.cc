@@ -41,6 +41,9 @@ std::vector<Bytes> terms_of_selection(const journal::Selection& selection) {
     for (const std::string& asset : selection.assets) {
         terms.push_back(index_keys::term(index_keys::kAsset, asset));
     }
+    for (const std::string& sector : selection.sectors) {
+        terms.push_back(index_keys::term(index_keys::kSector, sector));
+    }
     for (const std::string& deal : selection.deals) {
         terms.push_back(index_keys::term(index_keys::kDeal, deal));
     }
@@ -60,6 +63,7 @@ std::vector<FiledBlocks> lists_for(const IndexStore& store, const SpanRange& ran
     add(index_keys::kAsset, filter.asset);
     add(index_keys::kReference, index_keys::reference_start(filter.reference));
     add(index_keys::kParty, filter.party);
+    add(index_keys::kSector, filter.sector);
     if (selection != nullptr) {
         lists.emplace_back(store, range, terms_of_selection(*selection));
     }
@@ -93,56 +97,35 @@ Result<FiledSpan> next_span(std::vector<FiledBlocks>& lists, std::uint64_t step)
     return shared;
 }
 
-Result<bool> walk_blocks(const IndexStore& store, std::uint64_t low, std::uint64_t high,
-                         const journal::Filter& filter, const journal::Visitor& visit) {
+// A scan would also load the rows of a neighbouring block from each level of the database, and those may be large.
+Result<bool> walk_block(const IndexStore& store, Height height, const journal::Filter& filter,
+                        const journal::Visitor& visit) {
     // A byte of the index costs far less than a byte of a block, which is decoded as protobuf.
     constexpr std::size_t kBytesPerChargedByte = 16;
-    const std::size_t count = high - low + 1;
-    SANQUAN_TRY_ASSIGN(const auto blocks, store.scan(numbered_range(Bytes(1, index_keys::kRows),
-                                                                    filter.descending ? high : low,
-                                                                    count, filter.descending)));
-    if (blocks.size() != count ||
-        blocks.back().first != index_keys::rows(filter.descending ? low : high)) {
+    const Bytes key = index_keys::rows(height.value);
+    SANQUAN_TRY_ASSIGN(const auto rows, store.find(key));
+    if (!rows) {
         return fail(Code::kCorrupt, "the journal lacks a block");
     }
-    for (const auto& [key, rows] : blocks) {
-        count_read(key.size() + rows.size() / kBytesPerChargedByte);
-        SANQUAN_TRY_ASSIGN(const bool goes_on,
-                           journal::walk_encoded(rows, filter, [&](const journal::Row& row) {
-                               count_records(1);
-                               return visit(row);
-                           }));
-        if (!goes_on) {
-            return false;
-        }
-    }
-    return true;
+    count_read(key.size() + rows->size() / kBytesPerChargedByte);
+    return journal::walk_encoded(*rows, filter, [&](const journal::Row& row) {
+        count_records(1);
+        return visit(row);
+    });
 }
 
-// As walk_blocks, for the marked blocks of one span. Neighbours are read together, but few at first: a page may end soon.
+// Walks the marked blocks of one span, and returns whether to go on.
 Result<bool> walk_span(const IndexStore& store, std::uint64_t span, std::uint16_t blocks,
                        const journal::Filter& filter, const journal::Visitor& visit) {
     using index_keys::kSpanBlocks;
-    const auto height_at = [&](std::uint64_t i) {
-        return (span * kSpanBlocks) + (filter.descending ? kSpanBlocks - 1 - i : i);
-    };
-    const auto is_wanted = [&](std::uint64_t i) {
-        const Height height{height_at(i)};
-        return i < kSpanBlocks && height >= filter.from && height <= filter.to &&
-               (std::uint32_t{blocks} >> (height.value % kSpanBlocks) & 1U) != 0;
-    };
     bool goes_on = true;
-    for (std::uint64_t i = 0, most = 1; goes_on && i < kSpanBlocks; ++i) {
-        if (!is_wanted(i)) {
-            continue;
+    for (std::uint64_t i = 0; goes_on && i < kSpanBlocks; ++i) {
+        const std::uint64_t bit = filter.descending ? kSpanBlocks - 1 - i : i;
+        const Height height{(span * kSpanBlocks) + bit};
+        if (height >= filter.from && height <= filter.to &&
+            (std::uint32_t{blocks} >> bit & 1U) != 0) {
+            SANQUAN_TRY_ASSIGN(goes_on, walk_block(store, height, filter, visit));
         }
-        const std::uint64_t first = height_at(i);
-        for (std::uint64_t count = 1; count < most && is_wanted(i + 1); ++count) {
-            ++i;
-        }
-        most *= 2;
-        SANQUAN_TRY_ASSIGN(goes_on, walk_blocks(store, std::min(first, height_at(i)),
-                                                std::max(first, height_at(i)), filter, visit));
     }
     return goes_on;
 }
@@ -156,11 +139,14 @@ WalkDeadline::WalkDeadline(std::stop_token stopping, std::chrono::steady_clock::
 
 WalkDeadline::~WalkDeadline() { walk_deadline = nullptr; }
 
-Status WalkDeadline::check() const {
-    if (stopping_.stop_requested()) {
+Status WalkDeadline::check() {
+    if (walk_deadline == nullptr) {
+        return {};
+    }
+    if (walk_deadline->stopping_.stop_requested()) {
         return fail(Code::kStopping);
     }
-    if (std::chrono::steady_clock::now() > end_) {
+    if (std::chrono::steady_clock::now() > walk_deadline->end_) {
         return fail(Code::kTimeout,
                     "reading the journal took too long; choose a shorter period, or use `sanquan "
                     "mirror`");
@@ -211,9 +197,7 @@ Status walk_index(const IndexStore& store, const journal::Selection* selection,
     };
     bool goes_on = true;
     for (FiledSpan span; goes_on && span.step < range.count; ++span.step) {
-        if (walk_deadline != nullptr) {
-            SANQUAN_TRY(walk_deadline->check());
-        }
+        SANQUAN_TRY(WalkDeadline::check());
         SANQUAN_TRY_ASSIGN(span, next_span(lists, span.step));
         SANQUAN_TRY_ASSIGN(
             goes_on, walk_span(store, range.span_at(span.step), span.blocks, rest, visit_selected));

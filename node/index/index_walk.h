@@ -18,7 +18,8 @@ class WalkDeadline {
     WalkDeadline(const WalkDeadline&) = delete;
     WalkDeadline& operator=(const WalkDeadline&) = delete;
 
-    [[nodiscard]] Status check() const;
+    // Succeeds on a thread without a deadline.
+    [[nodiscard]] static Status check();
 
   private:
     std::stop_token stopping_;

@@ -8,6 +8,7 @@
 #include "ledger/codec/split.pb.h"
 #include "ledger/codec/state_asset.pb.h"
 #include "ledger/codec/state_market.pb.h"
+#include "ledger/model/asset_code.h"
 #include "ledger/model/split_keys.h"
 #include "ledger/model/state_keys.h"
 #include "node/index/index_keys.h"
@@ -36,6 +37,9 @@ void interests_in_asset(const ReadView& state, const std::string& code,
     if (const auto made = contracts::peek<wire::DerivationRecord>(state, keys::derivation(code))) {
         for (const auto& input : made->inputs()) {
             visit(index_keys::kProduct, input.asset(), code);
+            if (const auto sector = sector_of(input.asset()); sector != sector_of(code)) {
+                visit(index_keys::kProduct, sector, code);
+            }
         }
     }
 }
@@ -148,7 +152,7 @@ Result<bool> recover_interests(const LedgerService& ledger, IndexStore& store) {
 }
 
 Result<Interests> load_interests(const IndexStore& store, const std::string& party,
-                                 const IsOwnAsset& is_own) {
+                                 const IsOwnAsset& is_own, const std::set<std::string>& sectors) {
     using index_keys::term;
     SANQUAN_TRY_ASSIGN(const Bytes recovered, store.get(index_keys::kRecovered));
     std::vector<std::string> paying;
@@ -159,6 +163,9 @@ Result<Interests> load_interests(const IndexStore& store, const std::string& par
         return Interests();
     }
     std::erase_if(family, [&](const std::string& asset) { return !is_own(asset); });
+    for (const std::string& sector : sectors) {
+        SANQUAN_TRY(append_interests(store, term(index_keys::kProduct, sector), family));
+    }
     std::set<std::string> assets;
     for (std::size_t next = 0; next < family.size(); ++next) {
         if (assets.insert(family[next]).second) {

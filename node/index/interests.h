@@ -30,8 +30,9 @@ Result<bool> recover_interests(const LedgerService& ledger, IndexStore& store);
 using Interests = std::optional<std::set<std::string>>;
 // Whether the party owns the asset today, or is its officer.
 using IsOwnAsset = std::function<bool(const std::string& asset)>;
-// Any thread. kIo.
+// For the `sectors` that the party oversees, it adds the products that other sectors have made of their assets. Any thread. kIo.
 Result<Interests> load_interests(const IndexStore& store, const std::string& party,
-                                 const IsOwnAsset& is_own);
+                                 const IsOwnAsset& is_own,
+                                 const std::set<std::string>& sectors = {});
 
 }  // namespace sanquan::node

@@ -44,6 +44,7 @@ void RowFiler::file_block(char list, std::string_view name, KvBatch& batch) {
 
 void RowFiler::file_row(const journal::Row& row, const ReadView& state, KvBatch& batch) {
     file_block(index_keys::kAsset, row.asset, batch);
+    file_block(index_keys::kSector, row.sector, batch);
     file_key(index_keys::kReference, index_keys::reference_start(row.reference), span_, batch);
     file_block(index_keys::kDeal, deals::continued_deal(state, row), batch);
     for (const std::string& source : row.sources) {

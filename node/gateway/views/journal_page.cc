@@ -234,7 +234,8 @@ Result<std::optional<journal::Place>> narrow_to_deals(const HistoryIndex& index,
                                                       journal::Filter& filter) {
     if (filter.asset.empty() && filter.sector.empty()) {
         SANQUAN_TRY_ASSIGN(const journal::Selection* own, rows.selection());
-        if (own != nullptr && (filter.party.empty() || filter.party == own->party)) {
+        if (own != nullptr &&
+            (filter.party.empty() || (filter.party == own->party && own->sectors.empty()))) {
             return std::nullopt;
         }
     }

@@ -9,26 +9,36 @@
 
 namespace sanquan::node {
 
-bool ReaderRows::oversees_a_sector() const {
-    const Bytes roles = keys::role(viewer_.organisation, wire::SECTOR_AUTHORITY);
-    return !read_range(ledger_, roles, {}, 1).records.empty();
+std::set<std::string> ReaderRows::overseen_sectors() const {
+    constexpr std::size_t kSectorCodes = std::size_t{36} * 36 * 36;
+    const Bytes roles = keys::role(viewer_.organisation, wire::SECTOR_AUTHORITY) + '/';
+    const StateRange held = read_range(ledger_, roles, {}, kSectorCodes);
+    std::set<std::string> sectors;
+    for (const auto& [key, value] : held.records) {
+        if (std::string sector = key.substr(roles.size());
+            has_role(now_, viewer_.organisation, wire::SECTOR_AUTHORITY, sector)) {
+            sectors.insert(std::move(sector));
+        }
+    }
+    return sectors;
 }
 
 Result<const journal::Selection*> ReaderRows::selection() const {
     using journal::Kind;
-    if (!is_loaded_ && !viewer_.sees_everything && !oversees_a_sector()) {
+    if (!is_loaded_ && !viewer_.sees_everything) {
+        const std::set<std::string> sectors = overseen_sectors();
         const auto is_own = [&](const std::string& asset) {
             return sees_any_asset(now_, {asset}, viewer_);
         };
         SANQUAN_TRY_ASSIGN(Interests assets,
-                           index_.interests_of(viewer_.organisation, now_.height, is_own));
+                           index_.interests_of(viewer_.organisation, now_.height, is_own, sectors));
         // The rare counter-entries name no asset.
         std::vector kinds{Kind::kCounterEntry};
         if (has_role(now_, viewer_.organisation, wire::LEADING_GROUP)) {
             kinds = {Kind::kCounterEntry, Kind::kProposal, Kind::kVote};
         }
         if (assets) {
-            selection_ = {viewer_.organisation, *std::move(assets), std::move(kinds)};
+            selection_ = {viewer_.organisation, *std::move(assets), std::move(kinds), {}, sectors};
         }
     }
     is_loaded_ = true;

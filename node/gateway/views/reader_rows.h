@@ -4,6 +4,8 @@
 #pragma once
 
 #include <optional>
+#include <set>
+#include <string>
 #include <utility>
 
 #include "node/gateway/views/viewer.h"
@@ -23,7 +25,7 @@ class ReaderRows final : public journal::Journal {
 
   private:
     [[nodiscard]] bool needs_selection(const journal::Filter& filter) const;
-    [[nodiscard]] bool oversees_a_sector() const;
+    [[nodiscard]] std::set<std::string> overseen_sectors() const;
 
     const LedgerService& ledger_;
     const HistoryIndex& index_;

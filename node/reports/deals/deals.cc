@@ -37,6 +37,11 @@ Status walk_rows(const reports::Source& source, const Query& query, const Page& 
         filter.kinds = {Kind::kSale, Kind::kSettlement, Kind::kPaidUse};
         filter.sector = query.sector;
     }
+    if (query.asset.empty() && !query.sector.empty() && query.party.empty() && page.walk &&
+        source.reader.sees_everything) {
+        return page.walk({.kinds = {Kind::kCounterEntry}, .sectors = {query.sector}}, filter,
+                         visit);
+    }
     if (query.asset.empty()) {
         return read.walk(filter, visit);
     }

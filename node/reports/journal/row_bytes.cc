@@ -13,6 +13,20 @@ constexpr Kind kLastKind = std::max({
 #undef SANQUAN_ROW_KIND
 });
 
+// Reads only the start of the row, so that a page in the middle of a block does not decode the rows before it.
+bool is_before_page(ByteView row, const Filter& filter) {
+    if (!filter.after) {
+        return false;
+    }
+    RowReader start{row};
+    Kind kind{};
+    Place place;
+    start.code(kind);
+    start.code(place);
+    return !start.is_damaged &&
+           (filter.descending ? place >= *filter.after : place <= *filter.after);
+}
+
 bool may_match(ByteView row, const Filter& filter) {
     const auto holds = [&](const std::string& text) {
         return text.empty() || row.find(text) != ByteView::npos;
@@ -20,7 +34,8 @@ bool may_match(ByteView row, const Filter& filter) {
     return (filter.kinds.empty() ||
             std::ranges::find(filter.kinds, static_cast<Kind>(row.front())) !=
                 filter.kinds.end()) &&
-           holds(filter.party) && holds(filter.asset) && holds(filter.reference);
+           !is_before_page(row, filter) && holds(filter.party) && holds(filter.asset) &&
+           holds(filter.reference);
 }
 
 }  // namespace
@@ -43,15 +58,16 @@ Result<bool> walk_encoded(ByteView rows, const Filter& filter, const Visitor& vi
         if (all.is_damaged || bytes.empty()) {
             return fail(Code::kCorrupt, "a block of the journal is cut short");
         }
-        if (may_match(bytes, filter)) {
-            candidates.push_back(bytes);
-        }
+        candidates.push_back(bytes);
     }
     if (filter.descending) {
         std::ranges::reverse(candidates);
     }
     Row row;  // reused, so that its texts are allocated once
     for (const ByteView bytes : candidates) {
+        if (!may_match(bytes, filter)) {
+            continue;
+        }
         RowReader one{bytes};
         code_row(row, one);
         if (one.is_damaged || !one.rest.empty() || row.kind > kLastKind ||

@@ -1,4 +1,4 @@
-// The rows of several parties, assets or deals at once, which one Filter cannot ask for. Pure.
+// The rows of several parties, assets, sectors or deals at once, which one Filter cannot ask for. Pure.
 #pragma once
 
 #include <algorithm>
@@ -18,9 +18,10 @@ struct Selection {
     std::vector<Kind> kinds = {};
     // Their steps after the first. A row alone does not tell its deal, so all rows of those blocks are selected.
     std::set<std::string> deals = {};
+    std::set<std::string> sectors = {};
 
     [[nodiscard]] bool selects(const Row& row) const {
-        return !deals.empty() || assets.contains(row.asset) ||
+        return !deals.empty() || assets.contains(row.asset) || sectors.contains(row.sector) ||
                std::ranges::count(kinds, row.kind) > 0 ||
                (!party.empty() && (row.names(party) || row.movement_of(party) != nullptr));
     }

@@ -8,6 +8,7 @@
 
 #include "contracts/money/balances.h"
 #include "contracts/rights/rights_query.h"
+#include "ledger/model/asset_code.h"
 #include "ledger/store/memory_kv_store.h"
 #include "node/gateway/views/viewer.h"
 #include "node/index/index_walk.h"
@@ -62,15 +63,27 @@ class IndexedGame {
     }
 
     [[nodiscard]] std::vector<std::string> parties() const { return board_.ids("organisation"); }
+    [[nodiscard]] std::set<std::string> sectors() const {
+        std::set<std::string> found;
+        for (const std::string& code : board_.ids("asset")) {
+            found.emplace(sector_of(code));
+        }
+        return found;
+    }
 
     // Returns how many rows were compared. A supervisor asks for the party's deals; otherwise the party itself reads.
-    std::size_t compare_deals(const std::string& party, bool is_supervisor) const {
+    std::size_t compare_deals(const std::string& party, bool is_supervisor,
+                              const std::set<std::string>& sectors = {}) const {
         const auto is_own = [&](const std::string& code) {
-            return names(board_.asset(code), party);
+            return names(board_.asset(code), party) ||
+                   sectors.contains(std::string(sector_of(code)));
         };
-        const SelectedRows own(store_, {party,
-                                        load_interests(store_, party, is_own).value().value(),
-                                        {journal::Kind::kCounterEntry}});
+        const SelectedRows own(store_,
+                               {party,
+                                load_interests(store_, party, is_own, sectors).value().value(),
+                                {journal::Kind::kCounterEntry},
+                                {},
+                                sectors});
         const journal::RowList all(all_);
         const reports::Reader reader{party, is_supervisor, false, {}, {}, is_own};
         const deals::Query query{.party = is_supervisor ? party : ""};
@@ -195,6 +208,7 @@ class IndexedGame {
 
 TEST_CASE("a party's pages hold what a scan of all rows finds", "[journal][deals]") {
     std::size_t deal_rows = 0;
+    std::size_t sector_rows = 0;
     std::size_t lines = 0;
     for (std::uint64_t seed = 1; seed <= 7; ++seed) {
         game::Terms terms;
@@ -205,6 +219,10 @@ TEST_CASE("a party's pages hold what a scan of all rows finds", "[journal][deals
         const IndexedGame pruned(played, Height{played.line.size() / 2});
         CHECK((whole.read_turnover(deals::Detail::kTurnover) ==
                whole.read_turnover(deals::Detail::kWhole)));
+        for (const std::string& sector : whole.sectors()) {
+            sector_rows += whole.compare_deals("X-AUTHORITY", /*is_supervisor=*/false, {sector});
+            sector_rows += pruned.compare_deals("X-AUTHORITY", /*is_supervisor=*/false, {sector});
+        }
         for (const std::string& party : whole.parties()) {
             INFO("seed " << seed << ", party " << party);
             deal_rows += whole.compare_deals(party, /*is_supervisor=*/false);
@@ -216,6 +234,7 @@ TEST_CASE("a party's pages hold what a scan of all rows finds", "[journal][deals
         }
     }
     CHECK(deal_rows > 1'000);
+    CHECK(sector_rows > 0);
     CHECK(lines > 100);
 }
 
