@@ -29,12 +29,12 @@ constexpr std::size_t kBooksPageRowsMax = 20'000;
 constexpr std::uint32_t kBooksMonthsMax = 24;
 
 constexpr std::size_t kRowCursorParts = 3;
-constexpr std::size_t kStatementCursorParts = 12;
+constexpr std::size_t kStatementCursorParts = 14;
 constexpr std::string_view kAfterClosing = "closed";
 constexpr std::string_view kBeforeOpening = "opening";
 
 // grammar: cursor = last height "_" time of the first page "_" first row [ "_" ( place | "closed" ) ]
-//          place = currency "_" ( row id | "opening" ) "_" debits "_" credits 5( "_" figure )
+//          place = currency "_" ( row id | "opening" ) "_" debits "_" credits 5( "_" figure ) "_" opening "_" closing
 struct BooksRequest {
     Book book = Book::kStatement;
     Period period;
@@ -44,9 +44,12 @@ struct BooksRequest {
     // Where the statement goes on, unless it has ended.
     std::optional<accounting::StatementCursor> place = accounting::StatementCursor();
     std::size_t skipped = 0;  // rows after that; the cursors of earlier releases have no place
+    // Of the place's currency. Finding an old balance reads every later change of it, so only the first page does that.
+    accounting::Balance balance;
 };
 
-std::string statement_place_text(const accounting::StatementCursor& place) {
+std::string statement_place_text(const accounting::StatementCursor& place,
+                                 const accounting::Balance& balance) {
     std::string text = place.currency + '_' +
                        (place.after ? id_of(*place.after) : std::string(kBeforeOpening)) + '_' +
                        place.debits.to_string() + '_' + place.credits.to_string();
@@ -54,7 +57,7 @@ std::string statement_place_text(const accounting::StatementCursor& place) {
     for (const accounting::Sum sum : {sums.gross, sums.fee, sums.tax, sums.shares, sums.cost}) {
         text.append("_").append(accounting::sum_cell(sum).text);
     }
-    return text;
+    return text + '_' + balance.opening.to_string() + '_' + balance.closing.to_string();
 }
 
 Result<accounting::StatementCursor> read_statement_place(std::span<const std::string> parts) {
@@ -85,7 +88,8 @@ std::string next_books_cursor(const BooksRequest& request) {
                          std::to_string(request.page.first + request.page.size);
     if (request.book != Book::kInvoices) {
         cursor += '_';
-        cursor += request.place ? statement_place_text(*request.place) : std::string(kAfterClosing);
+        cursor += request.place ? statement_place_text(*request.place, request.balance)
+                                : std::string(kAfterClosing);
     }
     return cursor;
 }
@@ -105,6 +109,12 @@ Status read_books_page(Call& call, BooksRequest& request) {
     if (cursor.size() == kStatementCursorParts) {
         SANQUAN_TRY_ASSIGN(request.place,
                            read_statement_place(std::span(cursor).subspan(kRowCursorParts)));
+        const auto opening = Amount::parse(cursor[kStatementCursorParts - 2]);
+        const auto closing = Amount::parse(cursor.back());
+        if (!opening || !closing) {
+            return tl::unexpected(bad_cursor());
+        }
+        request.balance = {cursor[kRowCursorParts], *opening, *closing};
         cursor.resize(kRowCursorParts);
     } else if (cursor.back() == kAfterClosing) {
         request.place.reset();
@@ -170,19 +180,27 @@ Result<BooksRequest> read_books_request(const LedgerService& ledger, Call call, 
     return request;
 }
 
-Result<accounting::Span> load_books_span(const LedgerService& ledger, const Period& period,
-                                         const std::string& party,
-                                         const std::set<std::string>& currencies) {
+Result<accounting::Span> load_books_span(const LedgerService& ledger, const BooksRequest& request,
+                                         const std::string& party) {
+    const Period& period = request.period;
     accounting::Span span{
         Height{period.from.value - 1}, period.to.height, period.to.time, {}, period.zone_minutes};
     const StateReplay replay = ledger.replay();
     SANQUAN_TRY_ASSIGN(auto state, replay(span.before));
-    for (const std::string& currency : currencies) {
-        span.balances.push_back({currency, contracts::balance_of(*state, party, currency), {}});
+    // A month adds up all currencies, and its totals are kept for other requests, so it takes no figure from a cursor.
+    const std::string resumed = request.book == Book::kStatement ? request.balance.currency : "";
+    for (const std::string& currency : request.currencies) {
+        if (currency == resumed) {
+            span.balances.push_back(request.balance);
+        } else if (currency > resumed) {
+            span.balances.push_back({currency, contracts::balance_of(*state, party, currency), {}});
+        }
     }
     SANQUAN_TRY_ASSIGN(state, replay(span.last));
     for (accounting::Balance& balance : span.balances) {
-        balance.closing = contracts::balance_of(*state, party, balance.currency);
+        if (balance.currency != resumed) {
+            balance.closing = contracts::balance_of(*state, party, balance.currency);
+        }
     }
     return span;
 }
@@ -200,6 +218,10 @@ Result<journal::Table> load_statement_rows(BooksSource& rows, const accounting::
                            accounting::statement_page(source, walk, span, request.place,
                                                       skipped > 0 ? skipped : request.page.size));
         request.place = page.next;
+        if (page.next) {
+            request.balance = *std::ranges::find(span.balances, page.next->currency,
+                                                 &accounting::Balance::currency);
+        }
         request.skipped -= skipped;
         if (skipped == 0) {
             request.page.has_more = page.next.has_value();
@@ -219,8 +241,7 @@ Result<journal::Tables> make_book(const LedgerService& ledger, BooksSource& rows
         }
         return accounting::invoice_tables(source, matched->invoicing, request.page);
     }
-    SANQUAN_TRY_ASSIGN(accounting::Span span,
-                       load_books_span(ledger, request.period, source.party, request.currencies));
+    SANQUAN_TRY_ASSIGN(accounting::Span span, load_books_span(ledger, request, source.party));
     span.shows_unused = !query.currency.empty() || request.book == Book::kMonth;
     journal::Tables tables(1);
     SANQUAN_TRY_ASSIGN(tables[0], load_statement_rows(rows, source, span, request));
