@@ -12,6 +12,7 @@
 #include "client/lib/node_lines.h"
 #include "client/lib/submit_doubt.h"
 #include "ledger/base/number.h"
+#include "ledger/base/report_time.h"
 #include "ledger/codec/strict_json.h"
 #include "ledger/crypto/digest.h"
 
@@ -91,11 +92,8 @@ void ask_with_expected(const HttpClient& reader, const std::vector<HttpClient>& 
     }
 }
 
-// A node lets a report wait for 15 seconds and run for 70. Asking again sooner would only start the work anew.
 std::chrono::milliseconds read_timeout_of(const std::string& target) {
-    constexpr std::chrono::milliseconds kReportTimeout = std::chrono::seconds(90);
-    const bool is_report = target.starts_with("/v1/reports/") || target.starts_with("/v1/books/");
-    return is_report ? kReportTimeout : kReadTimeout;
+    return may_be_report(target) ? kReportAnswerTimeMax : kReadTimeout;
 }
 
 }  // namespace

@@ -11,6 +11,7 @@
 #include "client/import/trades/cell_words.h"
 #include "client/support/aliases.h"
 #include "client/support/pages.h"
+#include "client/support/progress.h"
 #include "client/support/reader.h"
 #include "client/support/visible.h"
 #include "ledger/base/number.h"
@@ -93,8 +94,11 @@ Result<std::string> year_issuer(Context& context, client::LedgerClient& ledger,
 Result<api::Tables> load_year(Context& context, const YearFlags& flags, YearReport& page) {
     SANQUAN_TRY_ASSIGN(auto ledger, open_ledger(context, flags.as));
     std::string end = flags.year + "-12-31";
+    Progress progress(context, context.say("making the year's report", "正在生成年度报告"));
+    int parts = 0;
     const auto load = [&](const std::string& report,
                           std::map<std::string, std::string> typed) -> Result<api::Tables> {
+        progress.update(context.say("part {0}, {1}", "第 {0} 部分（{1}）", ++parts, report));
         TableQuery query;
         query.path = "/v1/reports/" + report;
         query.typed = std::move(typed);

@@ -15,6 +15,7 @@
 #include <utility>
 
 #include "ledger/base/limits.h"
+#include "ledger/base/report_time.h"
 #include "node/base/outcome_unknown.h"
 #include "node/base/wall_clock.h"
 #include "node/gateway/http/access_log.h"
@@ -396,7 +397,9 @@ class Session {
     // Runs the handler and waits for its reply without holding a thread.
     awaitable<Answer> ask(const Route* route, Call call) {
         const auto meeting = std::make_shared<Meeting>(stream_.get_executor());
-        meeting->timer.expires_after(shared_->limits.wait_max + shared_->limits.answer);
+        meeting->timer.expires_after(may_be_report(call.target)
+                                         ? kReportAnswerTimeMax
+                                         : shared_->limits.wait_max + shared_->limits.answer);
         socket().expires_never();
         route->handler(std::move(call), Meeting::reply_to(meeting, shared_->alive));
         body_share_.give_back();  // the body is with the node, whose queues have their own bounds

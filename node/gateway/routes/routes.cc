@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "ledger/base/number.h"
+#include "ledger/base/report_time.h"
 #include "ledger/state/read_meter.h"
 #include "node/base/log.h"
 #include "node/gateway/http/problem.h"
@@ -21,9 +22,7 @@ constexpr double kTextBytesPerByteRead = 2;
 constexpr std::uint64_t kAnonymousStepsMax = 2'000;
 constexpr std::uint64_t kMemberStepsMax = 200'000;
 constexpr std::uint64_t kListStepsMax = 2'000'000;
-constexpr std::uint64_t kWholeStateStepsMax = 6'000'000;
-// BOUND: with its time in the queue, a report ends before its session gives up.
-constexpr auto kReportTimeMax = std::chrono::seconds(70);
+constexpr std::uint64_t kWholeStateStepsMax = 60'000'000;
 
 using PublicHandler = std::function<Result<Answer>(const Call&, const MaybeViewer&)>;
 
@@ -46,6 +45,16 @@ std::uint64_t steps_allowed(const Call& call, const MaybeViewer& viewer, Reach r
         return reach == Reach::kWholeState ? kWholeStateStepsMax : kListStepsMax;
     }
     return viewer && call.parameter("at") ? kMemberStepsMax : kAnonymousStepsMax;
+}
+
+// The sums of a whole market or exchange are a report. Those of a seller or an asset must not wait behind reports.
+bool sums_a_market(const StateSnapshot& now, const Call& call, const MaybeViewer& viewer) {
+    if (!viewer || call.parameter("table") != "sums" || call.parameter("asset") ||
+        call.parameter("rows")) {
+        return false;
+    }
+    const auto party = call.parameter("party");
+    return !party || has_role(now, *party, wire::EXCHANGE);
 }
 
 ListThreads& threads_for(Router& router, const Call& call, Reach reach) {
@@ -141,18 +150,20 @@ Handler public_list(Router& router, const RouteContextPtr& context, PublicHandle
         }
         ListThreads::Caller caller{*viewer ? (*viewer)->account() : call.remote,
                                    viewer->has_value()};
-        ListThreads& threads = threads_for(router, call, reach);
+        const Reach extent =
+            sums_a_market(context->ledger.state(), call, *viewer) ? Reach::kWholeState : reach;
+        ListThreads& threads = threads_for(router, call, extent);
         const Error busy{
             Code::kRateLimited,
             &threads == &router.report_threads()
                 ? "this node is busy with other reports; retry shortly, or ask another node"
                 : "too many lists are waiting; retry shortly"};
-        auto work = [context, handler, reach, reply, reader = *viewer,
+        auto work = [context, handler, extent, reply, reader = *viewer,
                      call = std::move(call)](const std::stop_token& stop) mutable {
             call.stopping = stop;
             reply(answer_and_charge(
-                *context, call, reader, handler, steps_allowed(call, reader, reach),
-                reach == Reach::kWholeState ? kReportTimeMax : kHiddenWorkTimeMax));
+                *context, call, reader, handler, steps_allowed(call, reader, extent),
+                extent == Reach::kWholeState ? kReportTimeMax : kHiddenWorkTimeMax));
         };
         threads.post(std::move(caller), std::move(work),
                      [reply, busy, language] { reply(problem(busy, language)); });

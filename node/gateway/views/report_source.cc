@@ -6,6 +6,7 @@
 #include "node/gateway/views/asset_access.h"
 #include "node/gateway/views/listing.h"
 #include "node/gateway/views/record_access.h"
+#include "node/index/index_walk.h"
 
 namespace sanquan::node {
 namespace {
@@ -57,6 +58,7 @@ Status scan_records(const LedgerService& ledger, const journal::Journal& all, co
             prefix == "draft/" ? journal::Kind::kDraft : journal::Kind::kNegotiation, visit);
     }
     for (Bytes cursor; count_step();) {
+        SANQUAN_TRY(WalkDeadline::check());
         auto records = state.scan ? state.scan(prefix, cursor, kRecordsPerStep) : std::nullopt;
         if (records) {
             for (const auto& [key, value] : *records) {

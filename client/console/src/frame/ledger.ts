@@ -10,6 +10,9 @@ import { credentials, rebuffs } from './session';
 import { status } from './state';
 
 const TIMEOUT_MS = 30_000;
+/** As in ledger/base/report_time.h. */
+const REPORT_TIMEOUT_MS = 620_000;
+const REPORT_TARGET = /^\/v1\/(reports\/|books\/|deals\?.*table=sums)/;
 const RETRY_MS = 500;
 /** The slowest line on which a portal still takes a body. */
 const SLOW_BYTES_PER_MS = 2;
@@ -59,13 +62,14 @@ export async function request(
   const headers = new Headers({ 'Accept-Language': language.value });
   if (body) headers.set('Content-Type', 'application/json');
   if (as) headers.set('Authorization', await as.authorise(method, target, body ?? ''));
+  const patience = REPORT_TARGET.test(target) ? REPORT_TIMEOUT_MS : TIMEOUT_MS;
   const answer = await fetch(target, {
     method,
     headers,
     body,
     cache: 'no-store',
     referrerPolicy: 'same-origin', // Otherwise a browser may hide the Origin that a portal insists on.
-    signal: AbortSignal.timeout(TIMEOUT_MS + Math.ceil((body?.length ?? 0) / SLOW_BYTES_PER_MS)),
+    signal: AbortSignal.timeout(patience + Math.ceil((body?.length ?? 0) / SLOW_BYTES_PER_MS)),
   }).catch(() => {
     throw new Problem(
       0,
