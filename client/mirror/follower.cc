@@ -32,6 +32,8 @@ constexpr std::array kKeptReports{"catalogue", "platforms", "scorecard", "due",
                                   "targets",   "plan",      "requests",  "disclosure"};
 constexpr std::chrono::seconds kReportsRestMin{10};
 constexpr int kReportsRestFactor = 50;
+// After so long, the remaining reports are made at the newest block, where the node's indexes serve them.
+constexpr std::chrono::seconds kPastReportsTimeMax{10};
 
 class Follower {
   public:
@@ -69,8 +71,13 @@ class Follower {
                  client::awaits_lagging_node(error)));
     }
 
+    // A large answer spends the reader's budget. Starting again would ask for that answer again, and never get further.
+    Result<boost::json::object> get(const std::string& target) {
+        return ask_patiently([&] { return ledger_.get(target); });
+    }
+
     Status copy() {
-        Feed feed{[this](const std::string& target) { return ledger_.get(target); }};
+        Feed feed{[this](const std::string& target) { return get(target); }};
         // Asking first leaves the databases untouched when the reader is refused.
         auto goal = feed.head();
         options_.sees_everything = goal.has_value();
@@ -127,7 +134,10 @@ class Follower {
                 continue;
             }
             SANQUAN_TRY(store.flush());
-            SANQUAN_TRY(refresh_deals(feed, store));
+            SANQUAN_TRY(refresh_deals(feed, store, [&](std::uint64_t deals) {
+                deals_ += deals;
+                tell(store, head, was_level ? kMirrorLineEvery : kMirrorProgressEvery);
+            }));
             SANQUAN_TRY(store.member().empty() ? refresh_reports(store) : Status());
             record_job_success();
             tell(store, head,
@@ -156,9 +166,10 @@ class Follower {
     }
 
     // A node of an earlier release cannot answer for these deals, and a pruned one lacks the old ones. The other views go on without them.
-    Status refresh_deals(const Feed& feed, Store& store) {
+    Status refresh_deals(const Feed& feed, Store& store,
+                         const std::function<void(std::uint64_t)>& advanced) {
         constexpr std::chrono::minutes kRetryAfter{10};
-        Status added = Clock::now() < deals_due_ ? Status() : store.add_steps(feed);
+        Status added = Clock::now() < deals_due_ ? Status() : store.add_steps(feed, advanced);
         if (added ||
             (added.error().code != Code::kNotFound && added.error().code != Code::kBadRequest &&
              !client::is_history_missing(added.error()))) {
@@ -179,13 +190,14 @@ class Follower {
         }
         reports_height_ = store.cursor();
         for (const std::string name : kKeptReports) {
-            auto answer =
-                ledger_.get("/v1/reports/" + name + "?at=" + std::to_string(store.cursor()));
-            if (!answer &&
+            const bool is_large = Clock::now() - began > kPastReportsTimeMax;
+            auto answer = get("/v1/reports/" + name +
+                              (is_large ? "" : "?at=" + std::to_string(store.cursor())));
+            if (!answer && !is_large &&
                 (answer.error().code == Code::kTooLong || answer.error().code == Code::kTimeout ||
                  client::is_history_missing(answer.error()))) {
                 // The ledger has moved on. A state that is large, or lacks its history, can be read whole only at its newest block.
-                answer = ledger_.get("/v1/reports/" + name);
+                answer = get("/v1/reports/" + name);
             }
             const Status kept = answer ? store.keep_report(name, *std::move(answer))
                                        : Status(tl::unexpected(answer.error()));
@@ -210,7 +222,7 @@ class Follower {
             return;
         }
         told_ = Clock::now();
-        on_reached_({store.next() - 1, head, rows_, store.zone()});
+        on_reached_({store.next() - 1, head, rows_, store.zone(), deals_});
     }
 
     const Session& session_;
@@ -221,6 +233,7 @@ class Follower {
     std::optional<Clock::time_point> lags_since_;
     bool has_started_ = false;
     std::uint64_t rows_ = 0;
+    std::uint64_t deals_ = 0;
     std::chrono::milliseconds pause_ = kMirrorPoll;
     Clock::time_point told_ = Clock::now();
     Clock::time_point reports_due_;

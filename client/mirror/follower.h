@@ -23,6 +23,7 @@ struct Reached {
     std::int64_t ledger_height = 0;
     std::uint64_t rows = 0;  // of the journal, in this run
     Zone zone;
+    std::uint64_t deals = 0;  // fetched in this run
 };
 using OnReached = std::function<void(const Reached&)>;
 

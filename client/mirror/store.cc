@@ -11,8 +11,9 @@ namespace sanquan::mirror {
 namespace {
 
 // The wait lets the session of a mirror that was just killed end. The key is "sanquan" in ASCII.
+// A routine keeps the plan that it made while its tables were small, so no plan may read a whole table that has an index.
 constexpr const char* kLockWriter = R"(
-    SET search_path = sanquan, sanquan_store; SET synchronous_commit = on; SET jit = off;
+    SET search_path = sanquan, sanquan_store; SET synchronous_commit = on; SET jit = off; SET enable_seqscan = off;
     SET default_transaction_isolation = 'read committed';
     SET tcp_keepalives_idle = 30; SET tcp_keepalives_interval = 5;
     DO $$ BEGIN
@@ -62,7 +63,8 @@ std::string options_json(const Postgres& server) {
     return boost::json::serialize(options);
 }
 
-Status fetch_due_deals(Postgres& main, const Feed& feed) {
+Status fetch_due_deals(Postgres& main, const Feed& feed,
+                       const std::function<void(std::uint64_t)>& advanced) {
     // BOUND: so many ids fit into a request's target.
     constexpr const char* kDueDeals = R"(
         SELECT string_agg(step, ','), height, header_digest
@@ -78,6 +80,7 @@ Status fetch_due_deals(Postgres& main, const Feed& feed) {
         SANQUAN_TRY_ASSIGN(const auto height, parse_number(due.at(0).at(1)));
         SANQUAN_TRY_ASSIGN(const auto page, feed.read_deals(steps, height, due.at(0).at(2)));
         SANQUAN_TRY(main.run("CALL put_deals($1, $2)", {steps, page}));
+        advanced(static_cast<std::uint64_t>(std::ranges::count(steps, ',')) + 1);
     }
 }
 
@@ -200,7 +203,7 @@ Status Store::mark_lost_from(std::optional<std::int64_t> height) {
     return {};
 }
 
-Status Store::add_steps(const Feed& feed) {
+Status Store::add_steps(const Feed& feed, const std::function<void(std::uint64_t)>& advanced) {
     // BOUND: an interruption repeats the steps of at most so many blocks.
     constexpr const char* kNextBlocks = R"(
         SELECT deals_height + 1, block.height, header_digest FROM mirror, sanquan_store.blocks block
@@ -208,6 +211,7 @@ Status Store::add_steps(const Feed& feed) {
     Postgres& main = servers_.front().connection;
     const auto take = [&](const std::string& page) -> Status {
         SANQUAN_TRY(main.run("CALL add_steps($1)", {page}));
+        advanced(0);
         return {};
     };
     while (true) {
@@ -218,7 +222,7 @@ Status Store::add_steps(const Feed& feed) {
         SANQUAN_TRY_ASSIGN(const auto from, parse_number(next.at(0).at(0)));
         SANQUAN_TRY_ASSIGN(const auto to, parse_number(next.at(0).at(1)));
         SANQUAN_TRY(feed.read_steps(from, to, next.at(0).at(2), take));
-        SANQUAN_TRY(fetch_due_deals(main, feed));
+        SANQUAN_TRY(fetch_due_deals(main, feed, advanced));
         SANQUAN_TRY(main.run("UPDATE mirror SET deals_height = $1", {std::to_string(to)}));
     }
 }

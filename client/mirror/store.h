@@ -5,6 +5,7 @@
 #pragma once
 
 #include <cstdint>
+#include <functional>
 #include <optional>
 #include <string>
 #include <vector>
@@ -43,8 +44,8 @@ class Store {
     Status mark_lost_from(std::optional<std::int64_t> height);
     // Writes block next() wherever it is missing, and returns the number of journal rows that it wrote.
     Result<std::uint64_t> write(const BlockCopy& block);
-    // Brings the deals and their steps up to the cursor; the errors of the feed.
-    Status add_steps(const Feed& feed);
+    // Brings the deals and their steps up to the cursor; the errors of the feed. `advanced` gets the number of deals that each page wrote.
+    Status add_steps(const Feed& feed, const std::function<void(std::uint64_t)>& advanced);
     // Replaces the stored answer of /v1/reports/NAME.
     Status keep_report(const std::string& name, const boost::json::value& answer);
     // Makes the cursor durable. It fails when any server has gone away, which an idle mirror must notice.

@@ -13,10 +13,13 @@ void show_mirrored(const Context& context, const mirror::Reached& reached) {
          {{"height", std::to_string(reached.height)},
           {"ledger_height", std::to_string(reached.ledger_height)},
           {"rows", std::to_string(reached.rows)},
+          {"deals", std::to_string(reached.deals)},
           {"zone", zone_text(reached.zone)}},
-         context.say("Mirrored block {0} of {1}; journal rows copied: {2}; days in zone {3}",
-                     "已同步至区块 {0}，账本高度 {1}；本次写入流水 {2} 条；日期所用时区 {3}",
-                     reached.height, reached.ledger_height, reached.rows, zone_text(reached.zone)));
+         context.say(
+             "Mirrored block {0} of {1}; journal rows copied: {2}; deals: {4}; days in zone {3}",
+             "已同步至区块 {0}，账本高度 {1}；本次写入流水 {2} 条、交易 {4} 笔；日期所用时区 {3}",
+             reached.height, reached.ledger_height, reached.rows, zone_text(reached.zone),
+             reached.deals));
 }
 
 }  // namespace
