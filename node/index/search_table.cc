@@ -19,11 +19,6 @@ constexpr unsigned kPostedInTitle = 0;
 constexpr unsigned kPostedElsewhere = 1;
 constexpr unsigned kRowBytes = 4;
 constexpr std::size_t kTermsPerScan = 512;
-constexpr std::size_t kCountedValuesMax = 25;
-constexpr double kRowsPerToken = 10'000;
-// BOUND: what one dataset's formats add to memory.
-constexpr std::size_t kFormatsMax = 16;
-constexpr std::size_t kFormatBytesMax = 128;
 
 std::string titles_of(const CatalogueEntry& entry) {
     std::string text = entry.dataset().title().zh() + ' ' + entry.dataset().title().en();
@@ -49,67 +44,22 @@ std::string other_texts_of(const CatalogueEntry& entry) {
     return text;
 }
 
-std::set<FacetValue> facets_of(const CatalogueEntry& entry) {
-    const wire::Dataset& dataset = entry.dataset();
-    std::set<FacetValue> values{{"format", dataset.media_type()}};
-    for (const auto& file : entry.details().distributions()) {
-        const std::string& format = file.media_type().empty() ? file.format() : file.media_type();
-        if (values.size() < kFormatsMax && format.size() <= kFormatBytesMax) {
-            values.emplace("format", format);
-        }
-    }
-    for (const auto& share : entry.asset.owners()) {
-        values.emplace("owner", share.organisation());
-    }
-    const std::string& licence_name = entry.details().license_name();
-    values.emplace("license", licence_name.empty() ? dataset.license() : licence_name);
-    values.emplace("sector", sector_of(entry.code));
-    values.emplace("region", region_of(entry.code));
-    values.emplace("status", wire::AssetStatus_Name(entry.asset.status()));
-    values.emplace("access", wire::AccessLevel_Name(entry.asset.access()));
-    values.emplace("catalogue", dataset.catalogue());
-    values.emplace("publisher", dataset.publisher());
-    values.emplace("gone", entry.current.gone() ? "true" : "false");
-    return values;
-}
-
 }  // namespace
-
-char search_rank(Relevance relevance, bool is_withdrawn) {
-    const char rank = relevance <= Relevance::kTitle ? '0' : '1';
-    return is_withdrawn ? '2' : rank;
-}
-
-void SearchTable::set_facets(Row& row, const CatalogueEntry& entry) {
-    const std::set<FacetValue> values = facets_of(entry);
-    row.is_withdrawn = entry.is_withdrawn();
-    row.values.clear();
-    row.values.reserve(values.size());
-    for (const FacetValue& value : values) {
-        const auto next = static_cast<std::uint32_t>(values_.size());
-        const auto [known, is_new] = values_.try_emplace(value, next);
-        if (is_new) {
-            numbered_.push_back(&known->first);
-        }
-        row.values.push_back(known->second);
-    }
-}
 
 Status SearchTable::put(const std::vector<CatalogueEntry>& entries) {
     const std::size_t first = rows_.size();
     std::unordered_map<Bytes, Bytes> postings;
     for (const CatalogueEntry& entry : entries) {
-        Row row;
-        entry.code.copy(row.code.data(), row.code.size());
-        row.is_open = entry.asset.access() == wire::PUBLIC;
+        Row row{facets_.make_row(entry)};
         row.is_in_public_terms = row.is_open || entry.is_on_application;
         row.revisions = entry.current.revisions();
-        set_facets(row, entry);
         if (const auto known = row_of_.find(row.code); known != row_of_.end()) {
             Row& old = rows_[known->second];
+            kept_.remove(old);
             if (old.revisions == row.revisions &&
                 old.is_in_public_terms == row.is_in_public_terms) {
                 old = std::move(row);
+                kept_.add(old);
                 continue;
             }
             old.is_current = false;
@@ -127,7 +77,7 @@ Status SearchTable::put(const std::vector<CatalogueEntry>& entries) {
         post(titles_of(entry), kPostedInTitle);
         post(other_texts_of(entry), kPostedElsewhere);
         row_of_[row.code] = static_cast<std::uint32_t>(rows_.size());
-        rows_.push_back(std::move(row));
+        kept_.add(rows_.emplace_back(std::move(row)));
     }
     KvBatch batch;
     for (const auto& [term, list] : postings) {
@@ -201,7 +151,7 @@ Result<std::vector<SearchTable::Hit>> SearchTable::match(const SearchQuestion& q
         marked_.resize(rows_.size());
         std::iota(marked_.begin(), marked_.end(), 0U);
     }
-    work += static_cast<double>(marked_.size()) / kRowsPerToken;
+    work += static_cast<double>(marked_.size()) / kSearchedRowsPerToken;
     std::vector<Hit> hits;
     for (const std::uint32_t row : marked_) {
         const Relevance relevance = found_[row].relevance(question.words);
@@ -212,23 +162,20 @@ Result<std::vector<SearchTable::Hit>> SearchTable::match(const SearchQuestion& q
     return hits;
 }
 
-void SearchTable::add_counts(const Counts& counts, SearchResult& result) const {
-    std::map<std::string_view, std::vector<std::pair<std::uint32_t, std::string_view>>> facets;
-    for (const auto& [number, count] : counts) {
-        facets[numbered_[number]->first].emplace_back(count, numbered_[number]->second);
+KeptSearches::Rows SearchTable::current_rows() const {
+    KeptSearches::Rows rows;
+    rows.reserve(size());
+    for (const auto& known : row_of_) {
+        rows.push_back(&rows_[known.second]);
     }
-    for (auto& [facet, found] : facets) {
-        std::ranges::sort(found, [](const auto& a, const auto& b) {
-            return a.first != b.first ? a.first > b.first : a.second < b.second;
-        });
-        found.resize(std::min(found.size(), kCountedValuesMax));
-        for (const auto& [count, value] : found) {
-            result.counts.emplace_back(FacetValue(facet, value), count);
-        }
-    }
+    return rows;
 }
 
 Result<SearchResult> SearchTable::find(const SearchQuestion& question) {
+    if (question.words.prefixes.empty() && !question.wants_all && !question.among &&
+        !question.sees_on_application) {
+        return kept_.find(question, facets_, [this] { return current_rows(); });
+    }
     SearchResult result;
     SANQUAN_TRY_ASSIGN(auto hits, match(question, result.work));
     if (question.wants_all) {
@@ -240,27 +187,18 @@ Result<SearchResult> SearchTable::find(const SearchQuestion& question) {
         result.total = result.codes.size();
         return result;
     }
-    std::vector<std::uint32_t> wanted(question.filters.size());
-    std::ranges::transform(question.filters, wanted.begin(), [&](const FacetValue& filter) {
-        const auto known = values_.find(filter);
-        return known == values_.end() ? UINT32_MAX : known->second;
-    });
-    Counts counts;
+    const std::vector<std::uint32_t> wanted = facets_.find(question.filters);
+    FacetCounts counts;
     std::set<std::string> best;  // as cursors; one more than the page holds
     std::string place;
     for (const auto& [number, relevance] : hits) {
         const Row& row = rows_[number];
-        const auto has = [&](std::uint32_t value) {
-            return std::ranges::find(row.values, value) != row.values.end();
-        };
-        if (!std::ranges::all_of(wanted, has)) {
+        if (!row.has_all(wanted)) {
             continue;
         }
         ++result.total;
         if (question.wants_counts) {
-            for (const std::uint32_t value : row.values) {
-                ++counts[value];
-            }
+            row.count_in(counts);
         }
         place.assign(1, search_rank(relevance, row.is_withdrawn)).append(row.asset());
         const bool is_full = best.size() > question.limit;
@@ -278,7 +216,7 @@ Result<SearchResult> SearchTable::find(const SearchQuestion& question) {
     for (const std::string& hit : best) {
         result.codes.push_back(hit.substr(1));
     }
-    add_counts(counts, result);
+    result.counts = facets_.commonest(counts);
     return result;
 }
 

@@ -1,5 +1,7 @@
 #include "node/index/shop_index.h"
 
+#include <chrono>
+#include <tuple>
 #include <utility>
 
 #include "contracts/core/checks.h"
@@ -12,13 +14,13 @@
 #include "ledger/model/policy_keys.h"
 #include "ledger/model/state_keys.h"
 #include "node/index/catalogue_entry.h"
-#include "node/index/search_table.h"
 #include "node/reports/provided.h"
 
 namespace sanquan::node {
 namespace {
 
-ShopRow make_shop_row(const StateSnapshot& state, const wire::ListingRecord& listing) {
+ShopRow make_shop_row(const StateSnapshot& state, const wire::ListingRecord& listing,
+                      FacetNumbers& facets) {
     const ReadView& view = *state.view;
     const wire::CreateListing& terms = listing.terms();
     const auto plan = contracts::plan_of(view, listing.id());
@@ -42,9 +44,7 @@ ShopRow make_shop_row(const StateSnapshot& state, const wire::ListingRecord& lis
             .currency = price.currency(),
             .frequency = frequency.empty() ? "irregular" : frequency,
             .is_trial = plan->plan().trial(),
-            .asset_cursor =
-                search_rank(Relevance::kTitle, load_entry(view, terms.asset()).is_withdrawn()) +
-                terms.asset()};
+            .asset = facets.make_row(load_entry(view, terms.asset()))};
 }
 
 template <typename ByAsset, typename Visit>
@@ -77,6 +77,7 @@ ShopIndex::ShopIndex(const LedgerService& ledger)
                  sorted_.clear();
                  rows_.clear();
                  datasets_.clear();
+                 facets_ = {};
              }}) {}
 
 Status ShopIndex::walk(bool only_public, const Visitor& visit, bool with_datasets,
@@ -105,6 +106,25 @@ Status ShopIndex::with_sorted(bool only_public,
                               const std::function<void(const SortedOffers&)>& use) {
     const std::lock_guard lock(mutex_);
     SANQUAN_TRY(catch_up());
+    use(sorted(only_public));
+    return {};
+}
+
+Result<SearchResult> ShopIndex::find_assets(bool only_public, const SearchQuestion& question) {
+    const std::lock_guard lock(mutex_);
+    SANQUAN_TRY(catch_up());
+    return sorted(only_public).find_assets(question, facets_);
+}
+
+Follower::Clock::duration ShopIndex::take_turn() {
+    const std::unique_lock lock(mutex_, std::try_to_lock);
+    if (lock && last_asked_ && Follower::Clock::now() < *last_asked_ + std::chrono::hours(1)) {
+        std::ignore = keys_.catch_up();  // the next turn or question continues
+    }
+    return std::chrono::seconds(1);
+}
+
+SortedOffers& ShopIndex::sorted(bool only_public) {
     const StateSnapshot state = ledger_.state();
     const bool has_form = reports::has_public_listings(*state.view, state.height.next());
     if (std::exchange(has_form_, has_form) != has_form) {
@@ -123,11 +143,11 @@ Status ShopIndex::with_sorted(bool only_public,
         }
     }
     offers.expire(state.time);
-    use(offers);
-    return {};
+    return offers;
 }
 
 Status ShopIndex::catch_up() {
+    last_asked_ = Follower::Clock::now();
     if (!keys_.catch_up()) {
         return fail(Code::kTimeout, "the node is reading the listings; ask again shortly");
     }
@@ -187,7 +207,7 @@ void ShopIndex::put(const StateSnapshot& state, const Bytes& value) {
     auto& listings = rows_[listing.terms().asset()];
     erase(listings, listing.id());
     if (listing.status() == wire::LISTED && state.time.value < listing.terms().valid_until_ms()) {
-        insert(listings, listing.id(), make_shop_row(state, listing));
+        insert(listings, listing.id(), make_shop_row(state, listing, facets_));
     }
     if (listings.empty()) {
         rows_.erase(listing.terms().asset());

@@ -9,12 +9,13 @@
 #include <vector>
 
 #include "node/index/followed_keys.h"
+#include "node/index/follower.h"
 #include "node/index/sorted_offers.h"
 #include "node/ledger_service.h"
 
 namespace sanquan::node {
 
-class ShopIndex {
+class ShopIndex final : public Follower::Index {
   public:
     using Visitor =
         std::function<void(const std::string& asset, const std::string& listing, const ShopRow&)>;
@@ -29,11 +30,17 @@ class ShopIndex {
                 const std::optional<std::vector<std::string>>& among = {});
     // The offers of a walk with datasets, sorted. They may be used only during `use`.
     Status with_sorted(bool only_public, const std::function<void(const SortedOffers&)>& use);
+    // A search without words among the assets of those listings.
+    Result<SearchResult> find_assets(bool only_public, const SearchQuestion& question);
+
+    // Follows the ledger for an hour after each question, so that the next one need not read the trades in between.
+    Follower::Clock::duration take_turn() override;
 
   private:
     using Rows = std::map<std::string, ShopRow>;
 
     Status catch_up();
+    SortedOffers& sorted(bool only_public);
     void insert(Rows& rows, const std::string& id, ShopRow row);
     void erase(Rows& rows, const std::string& id);
     void read(const StateSnapshot& state, const Bytes& key, const Bytes& value);
@@ -47,6 +54,8 @@ class ShopIndex {
     Rows datasets_;
     std::map<bool, SortedOffers> sorted_;  // by `only_public`, from the first question on
     bool has_form_ = false;                // when they were sorted
+    FacetNumbers facets_;
+    std::optional<Follower::Clock::time_point> last_asked_;
     FollowedKeys keys_;
 };
 

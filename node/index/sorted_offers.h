@@ -3,6 +3,7 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <functional>
 #include <map>
 #include <optional>
 #include <set>
@@ -10,9 +11,11 @@
 #include <string_view>
 #include <tuple>
 #include <utility>
+#include <vector>
 
 #include "ledger/base/amount.h"
 #include "ledger/model/provision.h"
+#include "node/index/kept_searches.h"
 #include "node/reports/public_listing.h"
 
 namespace sanquan::node {
@@ -27,7 +30,7 @@ struct ShopRow {
     std::string frequency;  // a subscription's period or "irregular"; otherwise "once" or "calls"
     bool is_trial = false;
     std::optional<ProvisionWay> way = {};  // none for a listing
-    std::string asset_cursor = {};         // of a listing's asset, in a search without words
+    FacetRow asset = {};                   // of a listing
 };
 
 using ShopEntry = std::pair<const std::string, ShopRow>;  // by a listing's id or a dataset's code
@@ -38,7 +41,18 @@ enum class ShopOrder : std::uint8_t { kNewest, kRelevance, kCheapest, kDearest }
 using ShopPlaceView = std::tuple<Amount, std::uint64_t, std::string_view>;
 
 // 0 unless the order is by price.
-Amount price_score(ShopOrder order, const ShopRow& row);
+Amount price_score(ShopOrder order, Amount price);
+
+// Both ends belong to it.
+struct PriceRange {
+    std::optional<Amount> min;
+    std::optional<Amount> max;
+
+    [[nodiscard]] bool is_limited() const { return min || max; }
+    [[nodiscard]] bool contains(Amount price) const {
+        return price >= min.value_or(price) && price <= max.value_or(price);
+    }
+};
 
 class SortedOffers {
   public:
@@ -51,8 +65,21 @@ class SortedOffers {
         bool operator()(const auto& a, const auto& b) const { return place(a) > place(b); }
     };
     using Sequence = std::set<const ShopEntry*, Earlier>;
-    // The same offers as the newest, the cheapest and the dearest. None is empty.
-    using Group = std::map<ShopOrder, Sequence>;
+    struct Group {
+        // The same offers as the newest, the cheapest and the dearest. None is empty.
+        std::map<ShopOrder, Sequence> sequences;
+        // How many offers have each price, ascending.
+        std::vector<std::pair<Amount, std::size_t>> prices;
+
+        [[nodiscard]] const Sequence& at(ShopOrder order) const { return sequences.at(order); }
+        [[nodiscard]] std::size_t count(const PriceRange& range) const;
+        // Gives `keep` the offers in `range` that follow `before` in one of the three orders, each once, but perhaps unsorted.
+        // It may leave out those whose places `is_wanted` refuses, which must refuse all later places too.
+        void visit(ShopOrder order, const PriceRange& range,
+                   const std::optional<ShopPlaceView>& before,
+                   const std::function<bool(const ShopPlaceView&)>& is_wanted,
+                   const std::function<void(const ShopPlaceView&, const ShopRow&)>& keep) const;
+    };
     // What a group's offers share: way, sector, frequency, currency, being free and being a trial.
     using Traits =
         std::tuple<std::optional<ProvisionWay>, std::string, std::string, std::string, bool, bool>;
@@ -67,16 +94,22 @@ class SortedOffers {
     void expire(TimeMs now);
 
     [[nodiscard]] const std::map<Traits, Group>& groups() const { return groups_; }
-    // The number of listings, by ShopRow::asset_cursor.
-    [[nodiscard]] const std::map<std::string, std::size_t>& assets() const { return assets_; }
+    // A search without words among the assets that have a listing. `numbers` has made their rows.
+    SearchResult find_assets(const SearchQuestion& question, const FacetNumbers& numbers);
 
   private:
+    struct ListedAsset {
+        FacetRow row;
+        std::size_t listings = 0;
+    };
+
     [[nodiscard]] std::uint64_t shown_until(const ShopRow& row) const;
 
     bool only_public_;
     bool has_form_;
     std::map<Traits, Group> groups_;
-    std::map<std::string, std::size_t> assets_;
+    std::map<FacetRow::PackedCode, ListedAsset> assets_;
+    KeptSearches searches_;
     std::map<std::pair<std::uint64_t, std::string_view>, const ShopEntry*> by_end_;
 };
 

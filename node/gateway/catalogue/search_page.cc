@@ -81,44 +81,18 @@ json::object facets_json(const SearchResult& result) {
     return facets;
 }
 
-SearchResult page_for_sale(const SortedOffers& offers, const SearchQuestion& question) {
-    const auto& assets = offers.assets();
-    SearchResult result;
-    result.total = assets.size();
-    auto next = assets.upper_bound(question.cursor);
-    for (; next != assets.end() && result.codes.size() < question.limit; ++next) {
-        result.codes.push_back(next->first.substr(1));
-        result.next_cursor = next->first;
-    }
-    if (next == assets.end()) {
-        result.next_cursor.clear();
-    }
-    return result;
-}
-
 Result<SearchResult> find_for_sale(Indexes& indexes, const Call& call, const MaybeViewer& viewer,
                                    SearchQuestion question) {
-    const bool has_words = !question.words.prefixes.empty();
-    // SECURITY: the members' offers include those of closed assets.
-    if (!has_words && question.filters.empty() && !question.wants_counts &&
-        (!viewer || question.sees_closed)) {
-        SearchResult result;
-        const auto cut = [&](const SortedOffers& offers) {
-            result = page_for_sale(offers, question);
-        };
-        SANQUAN_TRY(indexes.shop().with_sorted(!viewer, cut));
-        return result;
+    if (question.words.prefixes.empty()) {
+        return indexes.shop().find_assets(!viewer, question);
     }
-    std::optional<std::vector<std::string>> matching;
-    if (has_words) {
-        SANQUAN_TRY_ASSIGN(auto found, find_all_assets(indexes.search(), call, viewer));
-        matching = std::move(found.codes);
-    }
+    SANQUAN_TRY_ASSIGN(auto found, find_all_assets(indexes.search(), call, viewer));
     auto& codes = question.among.emplace();
     const auto note = [&](const std::string& asset, const std::string&, const ShopRow&) {
         codes.push_back(asset);
     };
-    SANQUAN_TRY(indexes.shop().walk(!viewer, note, /*with_datasets=*/false, matching));
+    SANQUAN_TRY(
+        indexes.shop().walk(!viewer, note, /*with_datasets=*/false, std::move(found.codes)));
     return indexes.search().find(question);
 }
 

@@ -38,8 +38,7 @@ struct ShopQuestion {
     std::optional<std::string> way;
     std::optional<std::string> sector;
     std::optional<std::string> frequency;
-    std::optional<Amount> min_price;
-    std::optional<Amount> max_price;
+    PriceRange prices;
     std::string currency;
     std::set<std::string> assets;       // empty: all
     std::optional<SearchResult> found;  // what ?q= matches
@@ -53,9 +52,7 @@ struct ShopQuestion {
     }
 
     [[nodiscard]] bool fits_price(const ShopRow& row) const {
-        return (!min_price && !max_price) ||
-               (can_compare(row) && row.price >= min_price.value_or(row.price) &&
-                row.price <= max_price.value_or(row.price));
+        return !prices.is_limited() || (can_compare(row) && prices.contains(row.price));
     }
 
     // A price that cannot be compared scores 0, and so comes last in both directions.
@@ -63,7 +60,7 @@ struct ShopQuestion {
         if (order == ShopOrder::kRelevance) {
             return Amount(relevance);
         }
-        return can_compare(row) ? price_score(order, row) : Amount();
+        return can_compare(row) ? price_score(order, row.price) : Amount();
     }
 
     // The only assets that can match; nothing stands for all.
@@ -151,8 +148,8 @@ Result<ShopQuestion> read_shop_question(SearchIndex& index, const Call& call,
     question.sector = call.parameter("sector");
     question.frequency = call.parameter("frequency");
     question.currency = call.parameter("currency").value_or("CNY");
-    SANQUAN_TRY_ASSIGN(question.min_price, read_shop_price(call, "min_price"));
-    SANQUAN_TRY_ASSIGN(question.max_price, read_shop_price(call, "max_price"));
+    SANQUAN_TRY_ASSIGN(question.prices.min, read_shop_price(call, "min_price"));
+    SANQUAN_TRY_ASSIGN(question.prices.max, read_shop_price(call, "max_price"));
     SANQUAN_TRY_ASSIGN(question.limit, read_limit(call));
     if (const auto codes = call.parameter("asset")) {
         for (const std::string& code : split_at(*codes, ',')) {
@@ -195,36 +192,42 @@ bool count_shop_offers(const ShopQuestion& question, const ShopRow& row, std::si
     return fits_sector && fits_frequency;
 }
 
-// Returns false if the offer lies beyond what this request may read.
-bool keep_shop_offer(const ShopQuestion& question, const ShopPlaceView& place, const ShopRow& row,
+// Drops the offer if it lies beyond what this request may read.
+void keep_shop_offer(const ShopQuestion& question, const ShopPlaceView& place, const ShopRow& row,
                      ShopMatches& matches) {
     if (matches.best.size() == question.limit + kStoppedOffersMax) {
         matches.has_more = true;
         const auto last = std::prev(matches.best.end());
         if (place < ShopPlaceView(last->first)) {
-            return false;
+            return;
         }
         matches.best.erase(last);
     }
     matches.best.emplace(ShopPlace(place), shop_way_of(row));
-    return true;
 }
 
 void match_shop_group(const ShopQuestion& question, const SortedOffers::Group& group,
                       ShopMatches& matches) {
-    const SortedOffers::Sequence& newest = group.at(ShopOrder::kNewest);
-    const ShopRow& sample = (*newest.begin())->second;
-    if (!count_shop_offers(question, sample, newest.size(), matches)) {
+    const ShopRow& sample = (*group.at(ShopOrder::kNewest).begin())->second;
+    const bool can_compare = question.can_compare(sample);
+    const std::size_t count =
+        can_compare || !question.prices.is_limited() ? group.count(question.prices) : 0;
+    if (count == 0 || !count_shop_offers(question, sample, count, matches)) {
         return;
     }
-    const bool is_scored = question.order != ShopOrder::kRelevance && question.can_compare(sample);
-    const SortedOffers::Sequence& offers = is_scored ? group.at(question.order) : newest;
-    auto next =
-        question.before ? offers.upper_bound(ShopPlaceView(*question.before)) : offers.begin();
-    while (next != offers.end() &&
-           keep_shop_offer(question, offers.key_comp().place(*next), (*next)->second, matches)) {
-        ++next;
+    const bool is_scored = question.order != ShopOrder::kRelevance && can_compare;
+    const auto is_wanted = [&](const ShopPlaceView& place) {
+        return !matches.has_more || place > ShopPlaceView(matches.best.rbegin()->first);
+    };
+    const auto keep = [&](const ShopPlaceView& place, const ShopRow& row) {
+        keep_shop_offer(question, place, row, matches);
+    };
+    std::optional<ShopPlaceView> before;
+    if (question.before) {
+        before.emplace(*question.before);
     }
+    group.visit(is_scored ? question.order : ShopOrder::kNewest, question.prices, before, is_wanted,
+                keep);
 }
 
 Result<ShopMatches> match_offers(ShopIndex& index, const ShopQuestion& question, bool only_public) {
@@ -246,9 +249,8 @@ Result<ShopMatches> match_offers(ShopIndex& index, const ShopQuestion& question,
         }
     };
     const auto candidates = question.candidates();
-    const bool splits_groups = candidates || question.min_price || question.max_price;
-    SANQUAN_TRY(splits_groups ? index.walk(only_public, note, question.way.has_value(), candidates)
-                              : index.with_sorted(only_public, note_groups));
+    SANQUAN_TRY(candidates ? index.walk(only_public, note, question.way.has_value(), candidates)
+                           : index.with_sorted(only_public, note_groups));
     return matches;
 }
 
