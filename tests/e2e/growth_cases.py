@@ -3,8 +3,9 @@
 import dataclasses
 import pathlib
 import re
+from typing import Any
 
-from large_market import LargeMarket
+from large_market import SMALL, LargeMarket, party
 from market_questions import READERS, Reader, questions
 from network import Network, expect
 
@@ -18,8 +19,7 @@ TOTALS = (
     r"(exchange|regulator) /v1/(reports/(market-day|market-trend|complaints)$|books/(month|invoices)\?)",  # They add up a period.
     r"regulator /v1/reports/pairs$",  # It compares a period's deals, and stops at 20,000.
     r"regulator /v1/reports/money$",  # It adds up the open orders.
-    r"\w+ /v1/reports/due$",  # It reads all open tasks, and shows those that the reader may see.
-    r"\w+ /v1/assets/\w+/customers\?",  # It reads the licences of this asset's holders.
+    r"(exchange|regulator) /v1/reports/due$",  # It reads all open tasks, and shows those that the reader may see.
 )
 UNCOUNTED = ("/readyz", "/healthz", "/metrics")  # They answer from memory.
 
@@ -36,6 +36,8 @@ def measure(network: Network, targets: list[str]) -> dict[str, Cost]:
     for target in targets:
         readers["regulator"].get(target)  # The first request may bring an index up to date.
         for name, reader in readers.items():
+            if target.startswith("/v1/waiting"):
+                reader.get(target)  # An office's first page works out the tasks that the node keeps.
             answer = reader.get(target)
             expect(f"{target} answers the {name}, or refuses it: {answer.body[:300]!r}", answer.status in (200, 403, 404))
             sizes[name, target] = len(answer.body)
@@ -49,7 +51,7 @@ def grows_too_fast(before: Cost, after: Cost, *, is_total: bool = False) -> bool
     return after.records > GROWTH_MAX * answer_growth * before.records + RECORDS_BESIDES
 
 
-def whole_list(reader: Reader, target: str, *members: str) -> list[object]:
+def whole_list(reader: Reader, target: str, *members: str) -> list[Any]:
     """These members of every page."""
     pages = [reader.get(target).json()]
     while cursor := pages[-1].get("next_cursor"):
@@ -57,16 +59,32 @@ def whole_list(reader: Reader, target: str, *members: str) -> list[object]:
     return [page[member] for page in pages for member in members]
 
 
-def check_sorted_offers(network: Network) -> None:
-    """An empty search, or asking for facets, makes the node visit every offer. That must change no page."""
-    reader = Reader(network, READERS["member"])
-    for query in ("order=newest", "order=cheapest", "order=dearest&sector=S01", "order=dearest&currency=USD&frequency=once"):
+def check_sorted_offers(market: LargeMarket) -> None:
+    """A search that matches everything makes the node visit every offer. That must change no page."""
+    reader = Reader(market.network, READERS["member"])
+    common = "x"  # Every publisher's id has this word, and no title does.
+    for query in ("order=newest", "order=cheapest", "order=dearest&sector=S01", "order=dearest&currency=USD&frequency=once",
+                  "min_price=10000&max_price=12000", "order=cheapest&min_price=9000", "order=dearest&max_price=20000"):
         kept, visited = (whole_list(reader, f"/v1/shop?way=all&limit=30&{query}{more}",
                                     "sequence", "total", "ways", "sectors", "frequencies")
                          for more in ("", "&q="))
         expect(f"the shop's pages agree for {query}: {kept} and {visited}", kept == visited)
-    kept, visited = (whole_list(reader, f"/v1/assets?for_sale=true&limit=30{more}", "assets", "total") for more in ("", "&facets=true"))
-    expect("the pages of assets for sale agree", kept == visited)
+    for query in ("for_sale=true", "for_sale=true&sector=S01", "for_sale=true&facets=true", "facets=true"):
+        members = ("assets", "total", *(["facets"] if "facets" in query else []))
+        kept, visited = (whole_list(reader, f"/v1/assets?{query}&limit=20{more}", *members) for more in ("", f"&q={common}"))
+        expect(f"the pages of assets agree for {query}", kept == visited)
+
+
+def check_own_lists(market: LargeMarket) -> None:
+    """A member's lists, which start from an index, hold its part of the regulator's."""
+    def items(who: str, target: str, member: str) -> list[Any]:
+        return [item for page in whole_list(Reader(market.network, who), target, member) for item in page]
+    auditor, bestseller = READERS["regulator"], market.names["bestseller"]
+    seen, everybody = (items(who, f"/v1/assets/{bestseller}/customers?limit=5", "customers") for who in (party(0), auditor))
+    expect("the bestseller's only seller sees all its customers", len(seen) > 5 and seen == everybody)
+    for target, member in (("/v1/records?key=grant/&limit=500", "records"), (f"/v1/rights?asset={bestseller}", "grants")):
+        seen, everybody = (items(who, target, member) for who in (SMALL, auditor))
+        expect(f"the small member finds its grants in {target}", seen and seen == [one for one in everybody if SMALL in str(one)])
 
 
 def records_read(bin_dir: pathlib.Path) -> None:
@@ -81,7 +99,8 @@ def records_read(bin_dir: pathlib.Path) -> None:
         market.grow(MANY_DEALS)
         many = measure(network, targets)
         market.play.do(READERS["member"], "change_listing", listing=market.names["listing"], change="PAUSE")
-        check_sorted_offers(network)
+        check_sorted_offers(market)
+        check_own_lists(market)
     census = "regulator /v1/reports/catalogue"
     expect("the count notices a route that reads every asset", grows_too_fast(few[census], many[census]))
     growing = [f"{request}: {few[request]}, then {many[request]}" for request in few

@@ -36,7 +36,8 @@ BY_ID = {
 }
 # Further requests. One that begins with a question mark is added to its route.
 OTHERS = {
-    "assets": ["?q={word}", "?owner={organisation}", "?content={content}", "?for_sale=true&{page}"],
+    "assets": ["?q={word}", "?owner={organisation}", "?content={content}", "?for_sale=true&{page}",
+               "?for_sale=true&sector=S01&{page}", "?for_sale=true&facets=true&{page}", "?facets=true&{page}"],
     "assets/{code}/customers": ["assets/{bestseller}/customers?{page}"],
     "assets/{code}/history": ["assets/{bestseller}/history?{page}"],
     "assets/{code}/editions/{number}": ["assets/{series}/editions/2"],
@@ -52,11 +53,12 @@ OTHERS = {
     "proofs/consistency": ["?from=1&to={height}"],
     "proofs/state": ["?key=order/{order}"],
     "proofs/trade": ["?id={order}"],
-    "records": ["?key=order/{order}", "?key=asset/&{page}", "?key=order/&{page}"],
+    "records": ["?key=order/{order}", "?key=asset/&{page}", "?key=order/&{page}", "?key=grant/&{page}"],
     "reports/descendants": ["?asset={code}"],
-    "rights": ["?asset={code}"],
+    "rights": ["?asset={code}", "?asset={bestseller}"],
     "rules/{table}": ["rules/form"],
-    "shop": ["?q={word}&way=all", "?order=cheapest&{page}"],
+    "shop": ["?q={word}&way=all", "?order=cheapest&{page}", "?min_price=10000&max_price=30000&{page}",
+             "?order=dearest&max_price=30000&{page}"],
     "steps": ["?part=seller&{page}"],
     "stops": ["?subject=asset/{code}"],
 }

@@ -15,6 +15,7 @@
 #include "node/gateway/views/holding_view.h"
 #include "node/gateway/views/host_access.h"
 #include "node/gateway/views/listing.h"
+#include "node/gateway/views/own_candidates.h"
 #include "node/gateway/views/present_time.h"
 #include "node/gateway/views/renewal_view.h"
 
@@ -140,8 +141,12 @@ Result<Answer> list_customers(const RouteContext& context, const Call& call, con
     const auto is_holder = [](const std::string& cursor) {
         return check_organisation_id(cursor).has_value();
     };
+    Candidates candidates(context.indexes->subjects());
+    if (!sees_all) {
+        keep_own_customers(candidates, code, sellers);
+    }
     SANQUAN_TRY_ASSIGN(auto page, read_page(context.ledger, call, keys::right(code, ""), is_holder,
-                                            is_readable, show));
+                                            is_readable, show, &candidates));
     return holders_answer("customers", std::move(page));
 }
 

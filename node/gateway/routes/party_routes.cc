@@ -199,6 +199,7 @@ struct RightsQuestion {
     bool sees_all;
     std::string asset;
     std::string holder;  // empty: everybody's grants
+    SubjectIndex& subjects;
 };
 
 json::object shown_grant(const RightsQuestion& question, const NotingView& view,
@@ -232,8 +233,8 @@ json::object shown_grant(const RightsQuestion& question, const NotingView& view,
 Result<std::size_t> answer_own_rights(const RightsQuestion& question, const NotingView& view,
                                       const contracts::BlockContext& block, json::object& body) {
     const std::string& reader = question.viewer.organisation;
-    SANQUAN_TRY_ASSIGN(const OwnGrants own,
-                       find_own_grants(*question.now.view, question.call, question.asset, reader));
+    SANQUAN_TRY_ASSIGN(const OwnGrants own, find_own_grants(*question.now.view, question.subjects,
+                                                            question.call, question.asset, reader));
     if (question.holder.empty()) {
         const auto rights = contracts::rights_on_asset(view, block, question.asset, std::nullopt);
         if (!rights) {
@@ -368,7 +369,8 @@ Result<Answer> show_rights(const RouteContext& context, const Call& call, const 
                             viewer,
                             false,
                             call.parameter("asset").value_or(""),
-                            call.parameter("holder").value_or("")};
+                            call.parameter("holder").value_or(""),
+                            context.indexes->subjects()};
     SANQUAN_TRY_ASSIGN(const auto asset, load_asset(now, question.asset));
     question.sees_all = sees_asset(now, question.asset, asset, viewer);
     // SECURITY: the owner of a source learns who may use the product, but not the grants' records.

@@ -94,6 +94,8 @@ Result<Answer> list_records(const RouteContext& context, Call call, const Bytes&
     Candidates candidates(context.indexes->subjects());
     if (viewer && (prefix == "order/" || prefix == "negotiation/")) {
         SANQUAN_TRY(keep_own_trades(candidates, context.ledger, prefix, *viewer));
+    } else if (viewer && prefix == "grant/") {
+        SANQUAN_TRY(keep_own_grants(candidates, context.ledger, *viewer));
     }
     SANQUAN_TRY_ASSIGN(auto page,
                        read_page(

@@ -6,12 +6,16 @@
 #include <utility>
 
 #include "contracts/core/checks.h"
+#include "contracts/core/records.h"
 #include "contracts/core/rules.h"
 #include "ledger/codec/escrow.pb.h"
+#include "ledger/codec/split.pb.h"
 #include "ledger/codec/state_market.pb.h"
 #include "ledger/model/hosting_keys.h"
 #include "ledger/model/policy_keys.h"
 #include "ledger/model/provision.h"
+#include "ledger/model/split_keys.h"
+#include "ledger/model/state_keys.h"
 #include "node/gateway/views/alert_access.h"
 #include "node/gateway/views/present_time.h"
 #include "node/gateway/views/statement_access.h"
@@ -84,6 +88,41 @@ Status keep_own_trades(Candidates& candidates, const LedgerService& ledger, Byte
     }
     candidates.keep(std::move(lists));
     return {};
+}
+
+Status keep_own_grants(Candidates& candidates, const LedgerService& ledger, const Viewer& viewer) {
+    // Grants are not filed by sector. An authority reads so many of them that its page fills soon.
+    if (viewer.sees_everything || !authority_sectors(ledger, viewer.organisation).empty()) {
+        return {};
+    }
+    std::vector lists{candidates.filed("grant/", Facet::kParty, viewer.organisation)};
+    SANQUAN_TRY_ASSIGN(const auto codes, assets_read_in_full(candidates, ledger, viewer, {}));
+    for (const std::string& code : codes) {
+        lists.push_back(
+            candidates.listed("grant/", list(reports::subjects::Shelf::kLicences, code)));
+    }
+    candidates.keep(std::move(lists));
+    return {};
+}
+
+void keep_own_customers(Candidates& candidates, const std::string& asset,
+                        const std::vector<std::string>& sellers) {
+    const StateSnapshot* state = candidates.state();
+    if (state == nullptr) {
+        return;
+    }
+    const auto succession = contracts::or_blank(
+        contracts::peek<wire::SuccessionRecord>(*state->view, keys::succession(asset)));
+    std::vector<IdList> lists;
+    for (const std::string& seller : sellers) {
+        // An heir also serves the customers of earlier sellers.
+        if (std::ranges::count(succession->handovers(), seller, &wire::SeriesHandover::heir) > 0) {
+            return;
+        }
+        lists.push_back(candidates.listed(keys::right(asset, ""),
+                                          reports::subjects::customer_list(asset, seller)));
+    }
+    candidates.keep(std::move(lists));
 }
 
 void keep_sellers_assets(Candidates& candidates, const std::string& seller) {

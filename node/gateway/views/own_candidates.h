@@ -17,6 +17,13 @@ std::vector<IdList> disputed_orders(Candidates& candidates);
 Status keep_own_trades(Candidates& candidates, const LedgerService& ledger, ByteView table,
                        const Viewer& viewer, const std::optional<std::string>& asset = {});
 
+// Keeps the grants that the viewer may be able to read.
+Status keep_own_grants(Candidates& candidates, const LedgerService& ledger, const Viewer& viewer);
+
+// Keeps the holders of `asset` that can be customers of one of `sellers`.
+void keep_own_customers(Candidates& candidates, const std::string& asset,
+                        const std::vector<std::string>& sellers);
+
 // Keeps the assets that `seller` owns or has a right to.
 void keep_sellers_assets(Candidates& candidates, const std::string& seller);
 

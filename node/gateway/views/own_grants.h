@@ -13,6 +13,8 @@
 
 namespace sanquan::node {
 
+class SubjectIndex;
+
 struct OwnGrants {
     static constexpr std::size_t kPageMax = 480;
 
@@ -22,7 +24,7 @@ struct OwnGrants {
 
 // The grants after ?cursor= that name `organisation`, or with ?holder= those that it holds.
 // kBadRequest (cursor), and what HiddenWork returns.
-Result<OwnGrants> find_own_grants(const ReadView& now, const Call& call, const std::string& asset,
-                                  const std::string& organisation);
+Result<OwnGrants> find_own_grants(const ReadView& now, SubjectIndex& subjects, const Call& call,
+                                  const std::string& asset, const std::string& organisation);
 
 }  // namespace sanquan::node

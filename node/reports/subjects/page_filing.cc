@@ -110,6 +110,20 @@ struct PageFiler {
         }
     }
 
+    void file(const wire::GrantRecord& grant) const { add_all_named(grant); }
+
+    void file(const wire::HolderRecord& held) const {
+        for (const std::string& id : held.grants()) {
+            const auto grant = contracts::peek<wire::GrantRecord>(filer.state, keys::grant(id));
+            if (grant && grant->right() == wire::USAGE) {
+                const auto order =
+                    contracts::peek<wire::OrderRecord>(filer.state, keys::order(grant->order()));
+                filer.add(
+                    customer_list(grant->asset(), order ? order->seller() : grant->grantor()));
+            }
+        }
+    }
+
     void file(const wire::ListingRecord& listing) const {
         add(Facet::kAsset, listing.terms().asset());
         add(Facet::kSector, listing.sector());
@@ -174,6 +188,10 @@ Bytes page_list(ByteView table, Facet facet, ByteView value) {
     return list(Shelf::kPages, Bytes(table).append(1, static_cast<char>(facet)).append(value));
 }
 
+Bytes customer_list(ByteView asset, ByteView seller) {
+    return page_list("right/", Facet::kParty, Bytes(asset).append(seller));
+}
+
 void file_for_pages(Filer& filer, ByteView table, const Bytes& value) {
     static const std::map<ByteView, void (*)(const PageFiler&, const Bytes&)> tables{
         {"asset/", file_page_record<wire::AssetRecord>},
@@ -181,9 +199,11 @@ void file_for_pages(Filer& filer, ByteView table, const Bytes& value) {
         {"deposit/", file_page_record<wire::DepositRecord>},
         {"dispute/", file_page_record<wire::DisputeRecord>},
         {"draft/", file_page_record<wire::DraftRecord>},
+        {"grant/", file_page_record<wire::GrantRecord>},
         {"listing/", file_page_record<wire::ListingRecord>},
         {"negotiation/", file_page_record<wire::NegotiationRecord>},
         {"order/", file_page_record<wire::OrderRecord>},
+        {"right/", file_page_record<wire::HolderRecord>},
         {"series/", file_page_record<wire::SeriesRecord>},
         {"statement/", file_page_record<wire::StatementRecord>},
         {"succession/", file_page_record<wire::SuccessionRecord>}};

@@ -27,6 +27,9 @@ enum class Facet : char {
 // `table` is a prefix, such as "order/".
 Bytes page_list(ByteView table, Facet facet, ByteView value = {});
 
+// The records right/<asset>/<holder> with a licence that `seller` gave or sold.
+Bytes customer_list(ByteView asset, ByteView seller);
+
 // Adds the entries of a record of `table`, which must be one of filed_prefixes().
 void file_for_pages(Filer& filer, ByteView table, const Bytes& value);
 
