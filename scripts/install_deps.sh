@@ -79,7 +79,7 @@ finish() {
     command -v pkg-config >/dev/null || echo "Without pkg-config, its modules count as missing even if they are there."
     printf '%s\n' "$@" \
         "If you have them elsewhere, set PATH, CXX or CMAKE_PREFIX_PATH. SANQUAN_SKIP_INSTALL=1 skips this check." \
-        "To run Sanquan without building it, use the tarball, which needs none of them: see docs/operate/install.md."
+        "To run Sanquan here without them, make a tarball on a Debian 12 machine: see docs/start/install.md."
     exit 1
 }
 
