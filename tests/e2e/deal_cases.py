@@ -2,8 +2,9 @@
 
 import collections
 import json
+import re
 
-from guarantees.play import AUDITOR, DAY, EX, KA, Play, cny, digest, later
+from guarantees.play import AUDITOR, DAY, EX, IA, KA, SA, Play, cny, digest, later
 from guarantees.sales import sale
 from guarantees.shares import product_of
 from network import Network, expect
@@ -48,15 +49,39 @@ def shows(rows, columns, wanted):
     expect(f"{columns} are {wanted}: {found}", found == wanted)
 
 
+def check_sector_authority(play: Play, source: str, seller: str, buyer: str) -> None:
+    """`source` is the only asset of sector S02, and its product lies in S01."""
+    network, bureau = play.network, "X-BUREAU"
+    key = json.loads(play.cli("--json", "key", "new", bureau).stdout)["registration"]
+    play.do(IA, "register_organisation", id=bureau, name={"en": "Bureau"}, kind="GOVERNMENT_BODY", region="530000", keys=[key], threshold=1)
+    play.enact(grant_role={"organisation": bureau, "role": "SECTOR_AUTHORITY", "sector": "S02"})
+    family = [deal["id"] for deal in rows_of(network, f"/v1/deals?asset={source}&products=true")]
+    shows(rows_of(network, "/v1/deals?sector=S02"), "id", family[:1])
+
+    def records_read() -> int:
+        shows(rows_of(network, "/v1/deals?limit=99", bureau), "id", family)
+        return int(re.findall(rf"records_read reader={bureau} .*limit=99.* records=(\d+)", network.nodes[0].log())[-1])
+    before, other, count = records_read(), play.asset(seller), 40
+    grant = {"asset": other, "holder": buyer, "right": "USAGE", "actions": ["USE"],
+             "valid_from_ms": later(-60_000), "valid_until_ms": later(DAY)}
+    play.cli("submit", "--file", "-", stdin=json.dumps({"as": seller, "operations": count * [{"grant_right": grant}]}))
+    after = records_read()
+    expect(f"the deals of other sectors are not read: {before} records, then {after}", after < before + count)
+
+
 def deals(bin_dir):
     """A product of two sources is sold, refunded, ordered and given away, and each reader sees only its own side."""
     with Network(bin_dir, validators=1, kind="demo") as network:
+        network.nodes[0].edit('level = "info"', 'level = "debug"')
         network.start()
         play = Play(network)
         owner, maker, friend, buyer = play.member("owner"), play.member("maker"), play.member("friend"), play.member("buyer", 50_000)
-        rain, wind, sold = map(play.certify, [play.do(owner, "register_asset", **play.registration(owner)) for _ in range(3)])
+        rain, wind, sold = map(play.certify, [play.do(owner, "register_asset", **play.registration(owner, sector=sector))
+                                              for sector in ("S01", "S02", "S01")])
         product, grant = product_of(play, maker, {one: play.operate(owner, one, maker, owners_basis_points=points)
                                                   for one, points in ((rain, 3_000), (wind, 2_000))})
+        play.do(SA, "record_review", asset=product, kind="SECTOR_REVIEW", sector="S02", passed=True, evidence=digest("review"),
+                valid_until_ms=later(DAY))
         listing = play.listing(owner, product, maker, grant)
         order = play.order(buyer, listing)
         play.do(maker, "deliver", order=order, delivered=digest(rain + wind))
@@ -101,6 +126,7 @@ def deals(bin_dir):
         shows([one for one in rows_of(network, "/v1/deals", buyer) if one["id"] == odd], "standing blocked_by", ["running SUBJECT_FROZEN"])
         screen = play.cli("deals", "--as", buyer).stdout
         expect(f"a barred licence is not called running: {screen}", "barred: SUBJECT_FROZEN" in screen and "running" not in screen)
+        check_sector_authority(play, wind, owner, buyer)
 
 
 CASES = [deals]
