@@ -65,12 +65,13 @@ std::string options_json(const Postgres& server) {
 
 Status fetch_due_deals(Postgres& main, const Feed& feed,
                        const std::function<void(std::uint64_t)>& advanced) {
-    // BOUND: so many ids fit into a request's target.
+    // BOUND: so many ids fit into a request's target. A join with the blocks would read them all for each request.
     constexpr const char* kDueDeals = R"(
-        SELECT string_agg(step, ','), height, header_digest
-        FROM mirror JOIN sanquan_store.blocks USING (height),
-             LATERAL (SELECT step FROM deal_fetches WHERE due <= mirror.time ORDER BY due LIMIT 150) wanted
-        GROUP BY height, header_digest)";
+        SELECT steps, height, (SELECT header_digest FROM sanquan_store.blocks WHERE blocks.height = mirror.height)
+        FROM mirror, LATERAL (
+            SELECT string_agg(step, ',') AS steps
+            FROM (SELECT step FROM deal_fetches WHERE due <= mirror.time ORDER BY due LIMIT 150) wanted) batch
+        WHERE steps IS NOT NULL)";
     while (true) {
         SANQUAN_TRY_ASSIGN(const auto due, main.run(kDueDeals));
         if (due.empty()) {
@@ -206,8 +207,9 @@ Status Store::mark_lost_from(std::optional<std::int64_t> height) {
 Status Store::add_steps(const Feed& feed, const std::function<void(std::uint64_t)>& advanced) {
     // BOUND: an interruption repeats the steps of at most so many blocks.
     constexpr const char* kNextBlocks = R"(
-        SELECT deals_height + 1, block.height, header_digest FROM mirror, sanquan_store.blocks block
-        WHERE deals_height < mirror.height AND block.height = least(mirror.height, deals_height + 1000))";
+        SELECT deals_height + 1, height, header_digest
+        FROM (SELECT deals_height FROM mirror WHERE deals_height < height) behind, sanquan_store.blocks
+        WHERE height = (SELECT least(height, deals_height + 1000) FROM mirror))";
     Postgres& main = servers_.front().connection;
     const auto take = [&](const std::string& page) -> Status {
         SANQUAN_TRY(main.run("CALL add_steps($1)", {page}));
