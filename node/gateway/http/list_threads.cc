@@ -1,6 +1,7 @@
 #include "node/gateway/http/list_threads.h"
 
 #include <pthread.h>
+#include <sys/resource.h>
 
 #include <algorithm>
 #include <exception>
@@ -62,6 +63,10 @@ bool ListThreads::may_start(const Caller& caller) const {
 
 void ListThreads::run(const std::stop_token& stop) {
     pthread_setname_np(pthread_self(), "lists");
+    // On Linux this concerns only the calling thread. If it fails, the work merely keeps its priority.
+    if (limits_.niceness != 0) {
+        ::setpriority(PRIO_PROCESS, 0, ::getpriority(PRIO_PROCESS, 0) + limits_.niceness);
+    }
     std::unique_lock lock(mutex_);
     auto next = waiting_.end();
     const auto find_next = [&] {

@@ -29,10 +29,12 @@ class ListThreads {
         std::size_t waiting;
         std::size_t waiting_per_caller;
         Clock::duration wait;
+        int niceness;  // added to that of the node
     };
-    static constexpr Limits kLists{4, 2, 1'024, 64, std::chrono::seconds(60)};
+    static constexpr Limits kLists{4, 2, 1'024, 64, std::chrono::seconds(60), 0};
     // Many clients wait 30 seconds, and half of that is left for the report itself.
-    static constexpr Limits kReports{2, 1, 256, 32, std::chrono::seconds(15)};
+    // Reports yield the processor, but only in part, because they take short locks that blocks and inboxes need too.
+    static constexpr Limits kReports{2, 1, 256, 32, std::chrono::seconds(15), 5};
     static constexpr std::size_t kRunningOfStrangersMax = 2;  // and one for each address
 
     struct Caller {

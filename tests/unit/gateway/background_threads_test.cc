@@ -1,5 +1,7 @@
 // Goal: a long list holds up no other caller, and a long rebuild holds up no other index.
 // Method: work that does not end until the test lets it.
+#include <sys/resource.h>
+
 #include <atomic>
 #include <condition_variable>
 
@@ -54,6 +56,18 @@ TEST_CASE("one caller cannot take every list thread", "[gateway][listing]") {
     }
     lists.post_endless({"X-OTHER", true});
     CHECK(lists.refused == 1);
+}
+
+TEST_CASE("reports run at a lower priority than the thread that asks", "[gateway]") {
+    const int own = ::getpriority(PRIO_PROCESS, 0);
+    std::atomic<int> found = PRIO_MAX;
+    ListThreads reports(ListThreads::kReports);
+    reports.post(
+        {"X-A", true}, [&](const std::stop_token&) { found = ::getpriority(PRIO_PROCESS, 0); },
+        [] {});
+    REQUIRE(eventually([&] { return found != PRIO_MAX; }));
+    CHECK((found > own || own == PRIO_MAX - 1));
+    CHECK(::getpriority(PRIO_PROCESS, 0) == own);
 }
 
 TEST_CASE("a report that waits too long is refused while the others still run", "[gateway]") {
