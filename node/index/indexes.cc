@@ -19,10 +19,12 @@ Indexes::Indexes(const LedgerService& ledger, std::unique_ptr<KvStore> store,
       search_(ledger, search_follower_, folder_beside(folder, "-search")),
       shop_(ledger),
       provisions_(ledger),
-      subjects_(ledger, folder_beside(folder, "-subjects")) {
+      subjects_(ledger, folder_beside(folder, "-subjects")),
+      office_tasks_(ledger) {
     if (!folder.empty()) {
         follower_.wake(pace_, HistoryPace::kQuietPause);
         follower_.wake(subjects_, HistoryPace::kQuietPause);
+        follower_.wake(shop_, HistoryPace::kQuietPause);
     }
 }
 

@@ -8,6 +8,7 @@
 #include "node/index/follower.h"
 #include "node/index/history_index.h"
 #include "node/index/history_pace.h"
+#include "node/index/office_tasks.h"
 #include "node/index/provision_index.h"
 #include "node/index/search_index.h"
 #include "node/index/shop_index.h"
@@ -34,6 +35,7 @@ class Indexes {
     [[nodiscard]] ShopIndex& shop() { return shop_; }
     [[nodiscard]] ProvisionIndex& provisions() { return provisions_; }
     [[nodiscard]] SubjectIndex& subjects() { return subjects_; }
+    [[nodiscard]] OfficeTasks& office_tasks() { return office_tasks_; }
 
   private:
     Follower follower_;
@@ -45,6 +47,7 @@ class Indexes {
     ShopIndex shop_;
     ProvisionIndex provisions_;
     SubjectIndex subjects_;
+    OfficeTasks office_tasks_;
 };
 
 }  // namespace sanquan::node

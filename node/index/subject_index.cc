@@ -246,6 +246,12 @@ bool SubjectIndex::gather_changes(Height head, std::set<Bytes>& keys) {
                 keys.insert(write->first);
             }
         }
+        for (const ByteView prefix : reports::subjects::kDatasetParts) {
+            for (auto write = writes.lower_bound(prefix);
+                 write != writes.end() && write->first.starts_with(prefix); ++write) {
+                keys.insert("dataset/" + write->first.substr(prefix.size()));
+            }
+        }
         read += writes.size() + 1;
         level = std::min(height, head);
         return Result<bool>(level < head && keys.size() < keys_max && read < kSubjectWritesPerStep);
@@ -256,7 +262,7 @@ bool SubjectIndex::gather_changes(Height head, std::set<Bytes>& keys) {
 Status SubjectIndex::file(const ReadView& state, const Bytes& key, KvBatch& batch) {
     const Bytes filed_key = kFiledMark + key;
     SANQUAN_TRY_ASSIGN(const Bytes before, store_->get(filed_key));
-    Entries entries = reports::subjects::entries_of(state, key);
+    Entries entries = reports::subjects::entries_of(state, ledger_.chain(), key);
     const Bytes packed = pack_entries(entries);
     if (packed == before) {
         return {};

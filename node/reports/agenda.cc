@@ -84,6 +84,11 @@ bool is_task_kind(std::string_view word) {
     return std::ranges::any_of(kWordings, [&](const Wording& one) { return one.word == word; });
 }
 
+TaskPlace task_place(Duty duty, const std::string& party, const Item& item, bool latest_first) {
+    const std::uint64_t rank = item.deadline_ms == 0 ? UINT64_MAX : item.deadline_ms;
+    return {latest_first ? UINT64_MAX - rank : rank, item_id(duty, party, item)};
+}
+
 Agenda::Agenda(const Source& from, const Options& options, const TaskQuery* query)
     : source(from),
       state(from.state),
@@ -112,29 +117,44 @@ bool Agenda::fits(const Item& item) const {
 }
 
 void Agenda::add(Duty duty, const std::string& party, const Item& item) {
-    if (!asks_about(party) ||
-        !(source.reader.sees_everything || source.reader.may_read(item.key)) || !fits(item)) {
+    if (!asks_about(party)) {
         return;
     }
+    if (divert) {
+        divert(duty, item);
+    } else if (may_show(item)) {
+        add_readable(duty, party, item);
+    }
+}
+
+void Agenda::count(Duty duty, std::uint64_t items, bool are_late) {
+    if (items > 0) {
+        Pile& pile = piles_[duty];
+        pile.items += items;
+        pile.late += are_late ? items : 0;
+    }
+}
+
+void Agenda::add_readable(Duty duty, const std::string& party, const Item& item) {
+    if (!fits(item)) {
+        return;
+    }
+    count(duty, 1, is_late(item));
     const Wording& wording = wording_of(duty);
-    const std::string id = item_id(duty, party, item);
     const std::string& currency = item.price.currency();
     Pile& pile = piles_[duty];
-    ++pile.items;
-    pile.late += is_late(item) ? 1U : 0U;
-    TaskPlace place{item.deadline_ms == 0 ? UINT64_MAX : item.deadline_ms, id};
-    if (query_ != nullptr) {
-        place.first = query_->latest_first ? UINT64_MAX - place.first : place.first;
-        if (place <= query_->after || !(query_->kind.empty() || query_->kind == wording.word)) {
-            return;
-        }
+    const TaskPlace place =
+        task_place(duty, party, item, query_ != nullptr && query_->latest_first);
+    if (query_ != nullptr &&
+        (place <= query_->after || !(query_->kind.empty() || query_->kind == wording.word))) {
+        return;
     }
     if (pile.earliest.size() == rows_max_ &&
         pile.earliest.upper_bound(place) == pile.earliest.end()) {
         return;
     }
     pile.earliest[place] = {
-        id,
+        place.second,
         party,
         Cell(wording.word, wording.name_zh),
         item.subject,

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstdint>
+#include <functional>
 #include <map>
 #include <optional>
 #include <set>
@@ -47,6 +48,21 @@ struct MarketNotes {
     std::set<std::pair<std::string, std::string>> holdings;
 };
 
+class Agenda;
+
+// Orders whose tasks for the reader are known already, so that a page need not work them out.
+class KeptOrders {
+  public:
+    KeptOrders() = default;
+    KeptOrders(const KeptOrders&) = delete;
+    KeptOrders& operator=(const KeptOrders&) = delete;
+    virtual ~KeptOrders() = default;
+
+    [[nodiscard]] virtual bool has(const Bytes& key) const = 0;
+    // Adds the tasks that the page may show, and counts the others.
+    virtual void add_to(Agenda& agenda, const TaskQuery& query) const = 0;
+};
+
 class Agenda {
   public:
     // With a query, which must outlive it, the agenda keeps one page of the items that fit.
@@ -54,6 +70,16 @@ class Agenda {
 
     // Does nothing when the question is about another party.
     void add(Duty duty, const std::string& party, const Item& item);
+    // The same for an item that is known to be in question, and that the reader may see.
+    void add_readable(Duty duty, const std::string& party, const Item& item);
+    // Counts items without showing them.
+    void count(Duty duty, std::uint64_t items, bool are_late);
+    [[nodiscard]] bool may_show(const Item& item) const {
+        return source.reader.sees_everything || source.reader.may_read(item.key);
+    }
+    [[nodiscard]] bool is_late(const Item& item) const {
+        return item.deadline_ms != 0 && item.deadline_ms < now_ms;
+    }
     // Whether the item has the query's words and sector, and is as late as it asks.
     [[nodiscard]] bool fits(const Item& item) const;
     // Drops the items beyond the query's limit. If there were any, returns the place of the last one kept.
@@ -95,6 +121,9 @@ class Agenda {
     const std::uint64_t now_ms;
     const wire::GovernanceRecord governance;
     MarketNotes notes;
+    const KeptOrders* kept_orders = nullptr;  // the walk over orders skips these
+    // If set, it takes the items in question instead, even those that the reader may not see.
+    std::function<void(Duty, const Item&)> divert;
 
   private:
     using Rows = std::map<TaskPlace, std::vector<Cell>>;
@@ -104,10 +133,6 @@ class Agenda {
         Rows earliest;
     };
 
-    [[nodiscard]] bool is_late(const Item& item) const {
-        return item.deadline_ms != 0 && item.deadline_ms < now_ms;
-    }
-
     const TaskQuery* query_;
     std::string party_;
     std::uint64_t horizon_ms_;
@@ -116,12 +141,16 @@ class Agenda {
     std::map<std::string, std::set<std::string>> authorities_;
 };
 
+TaskPlace task_place(Duty duty, const std::string& party, const Item& item, bool latest_first);
+
 // Certificates, gradings, reviews, objections and grants.
 Status add_asset_duties(Agenda& agenda);
 // The renewals among those items that wait for the reader on one asset, so that `approve` offers what `waiting` lists.
 Result<std::vector<wire::Operation>> due_renewals(const Source& source, const std::string& code);
 // Listings, negotiations and orders.
 Status add_market_duties(Agenda& agenda);
+// One order. subjects/order_tasks.cc must know each deadline that this computes for an office.
+void add_order_duties(Agenda& agenda, const wire::OrderRecord& order);
 // The open complaint about this order or its deposit.
 void add_complaint_duties(Agenda& agenda, const wire::OrderRecord& order);
 // Drafts, votes, freezes, tenders, franchises, mandates and keys.

@@ -123,7 +123,8 @@ bool cannot_be_completed(const Agenda& agenda, const wire::OrderRecord& order) {
 }
 
 void add_order(Agenda& agenda, const std::string& id, const wire::OrderRecord& order) {
-    if (order.status() == wire::SETTLED || order.status() == wire::REFUNDED) {
+    if (order.status() == wire::SETTLED || order.status() == wire::REFUNDED ||
+        (agenda.kept_orders != nullptr && agenda.kept_orders->has(keys::order(id)))) {
         return;
     }
     const auto add = [&](Duty duty, const std::set<std::string>& parties,
@@ -271,6 +272,10 @@ void add_agreement(Agenda& agenda, const std::string& id, const wire::AgreementR
 bool is_on_offer(const Agenda& agenda, const wire::ListingRecord& listing) {
     return listing.status() != wire::DELISTED && listing.status() != wire::LISTING_REVOKED &&
            agenda.now_ms < listing.terms().valid_until_ms();
+}
+
+void add_order_duties(Agenda& agenda, const wire::OrderRecord& order) {
+    add_order(agenda, order.id(), order);
 }
 
 Status add_market_duties(Agenda& agenda) {

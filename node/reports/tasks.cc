@@ -42,10 +42,15 @@ bool leading_group_hears(const ReadView& state, const wire::OrderRecord& order) 
            contracts::is_party(state, order, governance.informatisation_authority());
 }
 
-Result<TaskPage> tasks(const Source& source, const Options& options, const TaskQuery& query) {
+Result<TaskPage> tasks(const Source& source, const Options& options, const TaskQuery& query,
+                       const KeptOrders* kept) {
     Options own = options;
     own.party = source.reader.organisation;
     Agenda agenda(source, own, &query);
+    agenda.kept_orders = kept;
+    if (kept != nullptr) {
+        kept->add_to(agenda, query);
+    }
     SANQUAN_TRY(add_released_duties(agenda));
     SANQUAN_TRY(add_step_duties(agenda));
     TaskPage page;

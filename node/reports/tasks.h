@@ -10,13 +10,16 @@
 
 namespace sanquan::reports {
 
+class KeptOrders;
+
 struct TaskPage {
     journal::Tables tables;         // as those of `waiting`, with further kinds and fields
     std::optional<TaskPlace> last;  // set when more tasks follow
 };
 
-// The source must be the present state. Passes on its errors.
-Result<TaskPage> tasks(const Source& source, const Options& options, const TaskQuery& query);
+// The source must be the present state, and `kept` must be level with it. Passes on its errors.
+Result<TaskPage> tasks(const Source& source, const Options& options, const TaskQuery& query,
+                       const KeptOrders* kept = nullptr);
 
 bool is_task_kind(std::string_view word);
 

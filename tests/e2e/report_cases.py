@@ -94,8 +94,43 @@ def reports(bin_dir):
         strangers_learn_nothing(api, stranger, asset, height)
         pages_lose_no_task(play, api)
         own_steps_wait(play, api)
+        kept_tasks_follow_the_ledger(play, api)
         lost_rights_stay_lost(play, api, height)
         expect("\n".join(api.problems), not api.problems)
+
+
+def kept_tasks_follow_the_ledger(play: Play, api: Api) -> None:
+    """An exchange's pages come from kept tasks, and its plain list does not. A member's `due` at a past height is a scan."""
+    owner, seller, buyer = play.member("owner"), play.member("seller"), play.member("buyer", 50_000)
+    asset = play.asset(owner, identifier="tides")
+    listing = play.listing(owner, asset, seller, play.operate(owner, asset, seller))
+    orders = [play.order(buyer, listing) for _ in range(4)]
+
+    def check(**counts: int) -> None:
+        play.network.agreed()
+        plain = [row["id"] for row in table(api, EX, "/v1/waiting", "waiting")]
+        for query, expected in (("order=asc", plain), ("order=desc", plain[::-1]), ("q=tides", plain)):
+            found, cursor = [], ""
+            while cursor is not None:
+                page = api.good("GET", f"/v1/waiting?limit=1&{query}&cursor={cursor}", who=EX).json()
+                rows, piles = (one["rows"] for one in page["tables"])
+                expect(f"every page counts {counts}: {piles}", {one["kind"]: int(one["items"]) for one in piles} == counts)
+                found += [row["id"] for row in rows]
+                cursor = page.get("next_cursor")
+            expect(f"the pages with {query} hold the plain list: {found} and {expected}", found == expected)
+    for order in orders:
+        play.do(seller, "deliver", order=order, delivered=digest("tides"))
+    check()
+    for order in orders[1:]:
+        play.do(buyer, "complain", order=order, reason="rows are missing", evidence=digest(order))
+    play.do(buyer, "accept_delivery", order=orders[0], received=digest("tides"))
+    check(complaint=3, settle=1)
+    due = {who: api.good("GET", "/v1/reports/due?within=3650", who=who) for who in (owner, seller, buyer, EX, SA, BANK)}
+    play.do(KA, "freeze", subject=f"asset/{asset}", reason="leak", evidence=digest("leak"), expires_ms=later(600_000))
+    check(complaint=3)
+    for who, first in due.items():
+        scanned = api.good("GET", f"/v1/reports/due?within=3650&at={first.headers['X-Sanquan-Height']}", who=who)
+        expect(f"{who} gets the tasks that a scan finds:\n{first.body}\n{scanned.body}", first.body == scanned.body)
 
 
 def pages_lose_no_task(play, api):

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <initializer_list>
+#include <optional>
 #include <sstream>
 
 #include "contracts/rights/rights_query.h"
@@ -11,6 +12,7 @@
 #include "node/gateway/views/report_source.h"
 #include "node/gateway/views/table_answer.h"
 #include "node/gateway/views/visible_journal.h"
+#include "node/reports/subjects/order_tasks.h"
 #include "node/reports/subjects/selection.h"
 #include "node/reports/tasks.h"
 
@@ -61,6 +63,10 @@ Result<reports::TaskQuery> read_task_query(const Call& call) {
     return query;
 }
 
+bool hears_complaints(const StateSnapshot& state, const std::string& party) {
+    return has_role(state, party, wire::EXCHANGE) || reports::subjects::governs(*state.view, party);
+}
+
 }  // namespace
 
 bool asks_for_task_page(const Call& call) {
@@ -70,6 +76,11 @@ bool asks_for_task_page(const Call& call) {
 Result<Answer> task_answer(const LedgerService& ledger, Indexes& indexes, const Call& call,
                            const Viewer& viewer, const reports::Options& options) {
     SANQUAN_TRY_ASSIGN(const auto query, read_task_query(call));
+    // ORDER: before the state is chosen, so that no other request takes the kept tasks beyond it.
+    std::optional<OfficeTasks::Lease> lease;
+    if (hears_complaints(ledger.state(), viewer.organisation)) {
+        lease.emplace(indexes.office_tasks().lease(viewer.organisation));
+    }
     SANQUAN_TRY_ASSIGN(const auto level, indexes.subjects().open_if_sound());
     const journal::Journal& history = indexes.history();
     const PastState now{level ? level->state : ledger.state(), [] { return Status(); }};
@@ -87,9 +98,15 @@ Result<Answer> task_answer(const LedgerService& ledger, Indexes& indexes, const 
                                 rows,  period.from, make_reader(now.state, viewer)};
     reports::Options own = options;
     own.party = viewer.organisation;
-    SANQUAN_TRY_ASSIGN(const auto source, level ? reports::subjects::narrow(whole, own, level->read)
-                                                : Result<reports::Source>(whole));
-    SANQUAN_TRY_ASSIGN(auto page, reports::tasks(source, own, query));
+    reports::subjects::OrderTasks* kept = nullptr;
+    if (lease && level) {
+        kept = &lease->follow(now.state.height);
+        SANQUAN_TRY(kept->update(whole, level->read));
+    }
+    SANQUAN_TRY_ASSIGN(const auto source,
+                       level ? reports::subjects::narrow(whole, own, level->read, kept != nullptr)
+                             : Result<reports::Source>(whole));
+    SANQUAN_TRY_ASSIGN(auto page, reports::tasks(source, own, query, kept));
     return table_answer(
         call, *now.state.view,
         {"waiting", period, std::move(page.tables),

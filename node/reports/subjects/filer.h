@@ -5,6 +5,7 @@
 #include <string>
 
 #include "ledger/codec/state_policy.pb.h"
+#include "ledger/model/chain.h"
 #include "ledger/state/read_view.h"
 #include "node/reports/subjects/lists.h"
 #include "node/reports/task_query.h"
@@ -13,6 +14,7 @@ namespace sanquan::reports::subjects {
 
 inline Window around(std::uint64_t time_ms) { return {Window::Kind::kAround, time_ms}; }
 inline Window from(std::uint64_t time_ms) { return {Window::Kind::kFrom, time_ms}; }
+inline Window once_past(std::uint64_t time_ms) { return {Window::Kind::kSince, time_ms}; }
 inline Window until(std::uint64_t time_ms) { return {Window::Kind::kUntil, time_ms}; }
 inline Window while_news(std::uint64_t since_ms) { return until(since_ms + kNewsMs); }
 
@@ -20,6 +22,7 @@ inline Bytes record_at(ByteView key) { return list(Shelf::kRecord, key); }
 
 struct Filer {
     const ReadView& state;
+    const Chain& chain;
     std::string id;  // the record's key without its table
     Entries entries = {};
 

@@ -12,6 +12,8 @@
 #include "contracts/rights/asset_life_cycle.h"
 #include "contracts/rights/asset_records.h"
 #include "contracts/rights/asset_rules.h"
+#include "contracts/rights/editions.h"
+#include "contracts/rights/rights_query.h"
 #include "ledger/codec/agreement.pb.h"
 #include "ledger/codec/bank.pb.h"
 #include "ledger/codec/calls.pb.h"
@@ -32,11 +34,14 @@
 #include "ledger/codec/transaction.pb.h"
 #include "ledger/model/asset_code.h"
 #include "ledger/model/escrow_keys.h"
+#include "ledger/model/organisation_id.h"
 #include "ledger/model/role_key.h"
 #include "ledger/model/state_keys.h"
 #include "node/reports/bank/accounts.h"
+#include "node/reports/record_texts.h"
 #include "node/reports/subjects/filer.h"
 #include "node/reports/subjects/page_filing.h"
+#include "node/reports/subjects/selection.h"
 
 namespace sanquan::reports::subjects {
 namespace {
@@ -51,6 +56,14 @@ Bytes market_of(const std::string& asset) { return list(kLicences, asset) + list
 Bytes market_of_listing(const Filer& filer) {
     const auto listing = or_blank(peek<wire::ListingRecord>(filer.state, keys::listing(filer.id)));
     return market_of(listing->terms().asset());
+}
+
+// Whoever is named in any text of a record may read it.
+void file_mention(Filer& filer, const std::string& text, Window window = {},
+                  const Bytes& leads = {}) {
+    if (!text.empty()) {
+        filer.add(list(kMentions, text), window, leads);
+    }
 }
 
 // Parties and their powers.
@@ -174,9 +187,14 @@ void file_asset(Filer& filer, const wire::AssetRecord& asset) {
     file_for_offices(filer, asset);
 }
 
-// Several records decide whether a series is still approved, so its offices always look.
 void file_dataset(Filer& filer, const wire::DatasetRecord& entry) {
-    if (entry.dataset().real_time()) {
+    if (!entry.dataset().real_time()) {
+        return;
+    }
+    const contracts::BlockContext any_block{filer.chain, {}, {}, {}};
+    const auto approval =
+        approval_of_series(filer.state, contracts::question_context(any_block), filer.id);
+    if (!approval.is_graded || !approval.is_reviewed) {
         filer.add(list(kSector, sector_of(filer.id)), {}, record_at(keys::asset(filer.id)));
     }
 }
@@ -225,11 +243,30 @@ void file_objection(Filer& filer, const wire::ObjectionRecord& objection) {
 
 // Licences and series.
 
+// A licence has a task when it ends. An operator's right also has those about its customers' renewals.
+void file_grant_mentions(Filer& filer, const wire::GrantRecord& grant, bool operates) {
+    const Window window = operates ? Window() : from(grant.valid_until_ms());
+    const Bytes leads = operates ? market_of(grant.asset()) : list(kUsers, grant.asset());
+    if (operates) {
+        for (const std::string* party : {&grant.holder(), &grant.grantor(), &grant.revoked_by()}) {
+            file_mention(filer, *party, window, leads);
+        }
+    }
+    for (const wire::Constraint& constraint : grant.constraints()) {
+        for (const std::string& operand : constraint.right_operand()) {
+            if (constraint.left_operand() == "recipient" || check_organisation_id(operand)) {
+                file_mention(filer, operand, window, leads);
+            }
+        }
+    }
+}
+
 void file_grant(Filer& filer, const wire::GrantRecord& grant) {
     const std::string& asset = grant.asset();
     const Bytes offers = list(kUsers, asset);
     const bool operates = grant.right() == wire::OPERATION_MANAGEMENT;
     filer.add(list(kLicences, asset));
+    file_grant_mentions(filer, grant, operates);
     filer.tell(grant.holder(), {}, operates ? offers + record_at(keys::asset(asset)) : offers);
     const auto order = peek<wire::OrderRecord>(filer.state, keys::order(grant.order()));
     if (!operates && (!order || contracts::amount_of(order->price()).is_zero())) {
@@ -245,7 +282,7 @@ void file_grant(Filer& filer, const wire::GrantRecord& grant) {
     const Window ending = from(grant.valid_until_ms());
     filer.tell(grant.grantor(), ending, offers);
     filer.add(list(kOwners, asset), ending);
-    filer.add(list(kDue), ending, offers);
+    filer.add(list(kDeals), ending, offers);
 }
 
 void file_right(Filer& filer, const wire::HolderRecord& /*record*/) {
@@ -260,7 +297,10 @@ void file_series(Filer& filer, const wire::SeriesRecord& series) {
         return;
     }
     filer.add(list(kOwners, filer.id), {}, market_of(filer.id));
-    filer.add(list(kDue), {}, market_of(filer.id));
+    filer.add(list(kDeals), {}, market_of(filer.id));
+    // Every member sees that a series is overdue. Days off can only put that moment back.
+    filer.add(list(kDue), once_past(contracts::next_edition_due(series).value),
+              market_of(filer.id));
     for (const wire::Publisher& publisher : series.publishers()) {
         filer.tell(publisher.organisation(), {}, market_of(filer.id));
     }
@@ -313,15 +353,15 @@ void file_listing(Filer& filer, const wire::ListingRecord& listing) {
 // Subscribers and callers can have a task long before their licence ends, and so can the buyers of a replaced listing.
 void file_plan(Filer& filer, const wire::PlanRecord& record) {
     if (record.plan().subscription()) {
-        filer.add(list(kDue), {}, market_of_listing(filer));
+        filer.add(list(kDeals), {}, market_of_listing(filer));
     } else if (const auto successor =
                    peek<wire::ListingRecord>(filer.state, keys::listing(record.successor()))) {
-        filer.add(list(kDue), while_news(successor->created_ms()), market_of_listing(filer));
+        filer.add(list(kDeals), while_news(successor->created_ms()), market_of_listing(filer));
     }
 }
 
 void file_call_offer(Filer& filer, const wire::CallOffer& /*offer*/) {
-    filer.add(list(kDue), {}, market_of_listing(filer));
+    filer.add(list(kDeals), {}, market_of_listing(filer));
 }
 
 void file_negotiation(Filer& filer, const wire::NegotiationRecord& talks) {
@@ -342,9 +382,8 @@ void file_agreement(Filer& filer, const wire::AgreementRecord& agreement) {
 void file_open_deal(Filer& filer, const wire::OrderRecord& order, bool is_disputed) {
     filer.tell(order.buyer());
     filer.tell(order.seller());
-    filer.add(list(is_disputed ? kOffices : kDue));
+    filer.add(list(kDeals));
     if (is_disputed) {
-        filer.tell(order.exchange());
         filer.add(list(kSources, order.asset()));
     }
 }
@@ -356,7 +395,15 @@ void file_order(Filer& filer, const wire::OrderRecord& order) {
     }
     if (order.status() != wire::SETTLED && order.status() != wire::REFUNDED) {
         file_open_deal(filer, order, order.status() == wire::COMPLAINED);
-        filer.tell(order.exchange());
+    }
+    if (awaits_venue(order)) {
+        filer.add(list(kVenue, order.exchange()));
+    }
+    if (order.status() == wire::COMPLAINED) {
+        filer.add(list(kComplaints));
+    }
+    if (check_organisation_id(order.purpose())) {
+        file_mention(filer, order.purpose());
     }
 }
 
@@ -365,6 +412,10 @@ void file_deposit(Filer& filer, const wire::DepositRecord& deposit) {
         const auto order = or_blank(peek<wire::OrderRecord>(filer.state, keys::order(filer.id)));
         file_open_deal(filer, *order, deposit.status() == wire::DEPOSIT_DISPUTED);
         filer.add(list(kOwners, order->asset()));
+        if (deposit.status() == wire::DEPOSIT_DISPUTED) {
+            filer.tell(order->exchange());
+            filer.add(list(kOffices));
+        }
     }
 }
 
@@ -382,7 +433,17 @@ void file_meter(Filer& filer, const wire::MeterRecord& meter) {
     if (meter.status() == wire::METER_OPEN) {
         filer.tell(meter.buyer());
         filer.tell(meter.seller());
-        filer.add(list(kDue));
+        filer.add(list(kDeals));
+        filer.add(list(kMeters, meter.asset()));
+        for (const std::string* text : {&meter.recipient(), &meter.purpose(), &meter.spatial()}) {
+            file_mention(filer, *text);
+        }
+        for (const wire::MeterRounding& part : meter.rounding()) {
+            any_text(part, [&](const std::string& text) {
+                file_mention(filer, text);
+                return false;
+            });
+        }
     }
 }
 
@@ -502,13 +563,13 @@ bool is_narrowed(ByteView prefix) {
     return table == nullptr ? prefix == "organisation/" : table->is_narrowed;
 }
 
-Entries entries_of(const ReadView& state, const Bytes& key) {
+Entries entries_of(const ReadView& state, const Chain& chain, const Bytes& key) {
     const FiledTable* table = filed_table(ByteView(key).substr(0, key.find('/') + 1));
     const auto value = table == nullptr ? std::nullopt : state.get(key);
     if (!value) {
         return {};
     }
-    Filer filer{state, key.substr(table->prefix.size())};
+    Filer filer{state, chain, key.substr(table->prefix.size())};
     table->file(filer, *value);
     file_for_pages(filer, table->prefix, *value);
     return std::move(filer.entries);

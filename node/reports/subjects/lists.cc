@@ -42,9 +42,11 @@ Status visit_current(const ReadEntries& read, const Bytes& name, Outlook outlook
         for (const auto& [key, leads] : page) {
             const ByteView rest = ByteView(key).substr(name.size());
             const auto [kind, time_ms] = window_in(rest);
-            if (kind != Window::Kind::kFrom && time_ms < outlook.now_ms) {
+            const bool is_since = kind == Window::Kind::kSince;
+            if (kind != Window::Kind::kFrom && !is_since && time_ms < outlook.now_ms) {
                 after = place_in(name, {kind, outlook.now_ms});
-            } else if (kind != Window::Kind::kUntil && time_ms > outlook.horizon_ms) {
+            } else if (kind != Window::Kind::kUntil &&
+                       time_ms > (is_since ? outlook.now_ms : outlook.horizon_ms)) {
                 after = name + static_cast<char>(rest.front() + 1);
             } else {
                 after = key;

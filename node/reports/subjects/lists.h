@@ -18,7 +18,9 @@ namespace sanquan::reports::subjects {
 enum class Shelf : char {
     kEverybody = 'e',
     kOffices = 'f',
-    kDue = 'd',  // what only the report about everybody needs
+    kDue = 'd',         // what only the report about everybody needs
+    kDeals = 'D',       // the same, where only the parties and overseers of a deal see the task
+    kComplaints = 'C',  // disputed orders
     kAllSectors = 'a',
     kWithdrawals = 'w',
     kSector = 's',      // by sector: assets that may need an office
@@ -27,6 +29,8 @@ enum class Shelf : char {
     kContent = 'c',     // by digest: assets without a certificate
     // By organisation.
     kParty = 'p',
+    kVenue = 'V',     // an exchange's open orders, once they are delivered
+    kMentions = 'M',  // deals that it may read because they name it
     kRights = 'h',
     kPurchases = 'b',  // delivered orders
     kStock = 'm',      // a seller's open listings, and the files that it cannot deliver
@@ -37,6 +41,7 @@ enum class Shelf : char {
     kCopies = 'k',    // its contents and twins
     kLicences = 'l',  // all its grants
     kDeliveries = 'y',
+    kMeters = 'E',  // the open ones
     kPages = 'P',   // see page_filing.h
     kRecord = 'r',  // no list: it leads to the one record with this key
 };
@@ -49,6 +54,7 @@ struct Window {
     enum class Kind : char {
         kAround = 'a',  // its time lies between the two
         kFrom = 'f',    // its time is not after the horizon
+        kSince = 's',   // its time has come
         kUntil = 'u',   // its time has not passed
     };
     Kind kind = Kind::kFrom;

@@ -10,16 +10,21 @@
 #include "contracts/core/records.h"
 #include "contracts/core/rules.h"
 #include "contracts/rights/content_ties.h"
+#include "ledger/codec/state_asset.pb.h"
 #include "ledger/codec/state_party.pb.h"
 #include "ledger/model/state_keys.h"
 #include "node/reports/erasure.h"
 #include "node/reports/subjects/filing.h"
+#include "node/reports/subjects/page_filing.h"
 #include "node/reports/task_query.h"
 
 namespace sanquan::reports::subjects {
 namespace {
 
 using SelectedKeys = std::set<Bytes>;
+
+// BOUND: closed orders count too, so a reader with more is served sooner from the open deals of everybody.
+constexpr std::size_t kOwnDealsMax = 2'000;
 
 class Selection {
   public:
@@ -30,11 +35,19 @@ class Selection {
           outlook_{whole.context.time.value,
                    task_horizon_ms(whole.context.time.value, options.within_days)} {}
 
-    Result<SelectedKeys> gather() && {
+    Result<SelectedKeys> gather(bool has_order_tasks) && {
+        const bool is_governor = governs(whole_.state, party_);
+        if (party_.empty()) {
+            // ORDER: first, while the lists are only those that the reader's own lead to.
+            SANQUAN_TRY_ASSIGN(const bool has_own, note_readers_deals());
+            note(has_own ? Bytes() : list(Shelf::kDeals));
+        } else if (!has_order_tasks) {
+            note(list(Shelf::kVenue, party_) + (is_governor ? list(Shelf::kComplaints) : Bytes()));
+        }
         note(list(Shelf::kEverybody));
         note(party_.empty() ? list(Shelf::kDue)
                             : list(Shelf::kParty, party_) + list(Shelf::kStock, party_));
-        if (party_.empty() || governs()) {
+        if (party_.empty() || is_governor) {
             note(list(Shelf::kOffices) + list(Shelf::kAllSectors));
         }
         SANQUAN_TRY(follow());
@@ -48,11 +61,60 @@ class Selection {
     }
 
   private:
-    [[nodiscard]] bool governs() const {
-        const auto governance =
-            contracts::peek_existing<wire::GovernanceRecord>(whole_.state, keys::governance());
-        return party_ == governance->informatisation_authority() ||
-               std::ranges::count(governance->members(), party_) > 0;
+    // Notes the deals that the reader may see. False if that is no shorter than reading all open ones.
+    Result<bool> note_readers_deals() {
+        const std::string& reader = whole_.reader.organisation;
+        if (whole_.reader.sees_everything || governs(whole_.state, reader)) {
+            return false;
+        }
+        std::vector<Bytes> orders;
+        SANQUAN_TRY(append_listed(page_list("order/", Facet::kParty, reader), orders));
+        SANQUAN_TRY(append_listed(page_list("dispute/", Facet::kParty, reader), orders));
+        SANQUAN_TRY(append_listed(list(Shelf::kMentions, reader), orders));
+        std::vector<Bytes> assets;
+        SANQUAN_TRY(append_listed(page_list("asset/", Facet::kParty, reader), assets));
+        Bytes leads = list(Shelf::kParty, reader) + list(Shelf::kMentions, reader);
+        for (const Bytes& key : assets) {
+            const ByteView code = split_key(key).id;
+            SANQUAN_TRY(append_listed(page_list("order/", Facet::kAsset, code), orders));
+            leads += list(Shelf::kLicences, code) + list(Shelf::kUsers, code) +
+                     list(Shelf::kMeters, code);
+        }
+        if (orders.size() + assets.size() >= kOwnDealsMax) {
+            return false;
+        }
+        note(leads);
+        for (const Bytes& key : orders) {
+            note_deal(Bytes(split_key(key).id));
+        }
+        SANQUAN_TRY(follow());
+        // An authority sees all deals of its sector.
+        return !lists_.contains(list(Shelf::kOffices));
+    }
+
+    Status append_listed(const Bytes& name, std::vector<Bytes>& found) const {
+        if (found.size() < kOwnDealsMax) {
+            SANQUAN_TRY_ASSIGN(const std::vector<Bytes> more,
+                               keys_in(read_, name, {}, kOwnDealsMax - found.size()));
+            found.insert(found.end(), more.begin(), more.end());
+        }
+        return {};
+    }
+
+    // The tasks about a holding rest on one of its orders, but are found through any of its licences.
+    void note_deal(const std::string& id) {
+        const auto order = contracts::peek<wire::OrderRecord>(whole_.state, keys::order(id));
+        if (!order || !keys_.insert(keys::order(id)).second) {
+            return;
+        }
+        keys_.insert(keys::deposit(id));
+        note(list(Shelf::kUsers, order->asset()));
+        if (const auto held = contracts::peek<wire::HolderRecord>(
+                whole_.state, keys::right(order->asset(), order->buyer()))) {
+            for (const std::string& grant : held->grants()) {
+                keys_.insert(keys::grant(grant));
+            }
+        }
     }
 
     void note(ByteView leads) {
@@ -157,8 +219,17 @@ Source with_only(const Source& whole, SelectedKeys gathered) {
 
 }  // namespace
 
-Result<Source> narrow(const Source& whole, const Options& options, const ReadEntries& read) {
-    SANQUAN_TRY_ASSIGN(SelectedKeys gathered, Selection(whole, options, read).gather());
+bool governs(const ReadView& state, const std::string& party) {
+    const auto governance =
+        contracts::peek_existing<wire::GovernanceRecord>(state, keys::governance());
+    return party == governance->informatisation_authority() ||
+           std::ranges::count(governance->members(), party) > 0;
+}
+
+Result<Source> narrow(const Source& whole, const Options& options, const ReadEntries& read,
+                      bool has_order_tasks) {
+    SANQUAN_TRY_ASSIGN(SelectedKeys gathered,
+                       Selection(whole, options, read).gather(has_order_tasks));
     return with_only(whole, std::move(gathered));
 }
 

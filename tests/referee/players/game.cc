@@ -78,7 +78,7 @@ std::string Game::compare_inboxes(std::set<std::string>& kinds) const {
     std::string difference = players.play({"opening"}) ? "" : "the opening was refused";
     for (auto turn = turns.begin(); turn != turns.end() && difference.empty(); ++turn) {
         players.play(*turn);
-        oracle.follow(ledger.written());
+        oracle.follow(ledger.written(), ledger.chain());
         if (dice.one_in(kTurnsPerComparison)) {
             const TimeMs time{ledger.now_ms() +
                               (dice.number({0, 0, 0, 2, 13, 27, 350}) * kQuietDayMs)};

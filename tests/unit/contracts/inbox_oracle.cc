@@ -4,7 +4,12 @@
 #include <array>
 #include <vector>
 
+#include "contracts/core/checks.h"
 #include "contracts/rights/rights_query.h"
+#include "ledger/model/asset_code.h"
+#include "ledger/model/organisation_id.h"
+#include "ledger/model/state_record.h"
+#include "node/reports/record_texts.h"
 #include "node/reports/subjects/filing.h"
 #include "node/reports/subjects/selection.h"
 #include "node/reports/tasks.h"
@@ -16,11 +21,7 @@ namespace {
 constexpr std::size_t kOracleRowsMax = 100'000;
 constexpr std::array<std::uint64_t, 3> kOracleDays{0, 30, 1};
 
-std::set<std::string> task_lines(const reports::Source& source, const reports::Options& options,
-                                 std::set<std::string>& kinds) {
-    const journal::Tables tables =
-        options.party.empty() ? *reports::due(source, options)
-                              : reports::tasks(source, options, {.limit = kOracleRowsMax})->tables;
+std::set<std::string> task_lines(const journal::Tables& tables) {
     std::set<std::string> lines;
     for (const journal::Table& table : tables) {
         for (const auto& row : table.rows) {
@@ -31,33 +32,99 @@ std::set<std::string> task_lines(const reports::Source& source, const reports::O
             lines.insert(line);
         }
     }
-    for (const auto& count : tables.back().rows) {
-        kinds.insert(count.front().text);
-    }
     return lines;
+}
+
+std::string odd_task(const journal::Tables& scanned, const journal::Tables& found) {
+    const auto expected = task_lines(scanned);
+    std::vector<std::string> odd;
+    std::ranges::set_symmetric_difference(expected, task_lines(found), std::back_inserter(odd));
+    return odd.empty()
+               ? ""
+               : (expected.contains(odd.front()) ? " lacks " : " wrongly has ") + odd.front();
+}
+
+// As at the gateway, a member reads a deal that names it, or whose asset does. Here it reads all other records.
+bool member_reads(const ReadView& state, const std::string& member, const Bytes& key) {
+    // The lists know the names in a dispute by their form, which the short ids of the tests lack.
+    if (key.starts_with("dispute/") && !check_organisation_id(member)) {
+        return false;
+    }
+    const auto has_text = [&](const Bytes& at, const auto& fits) {
+        const auto record = decode_record(at, state.get(at).value_or(Bytes()));
+        return record && reports::any_text(*record, fits);
+    };
+    const auto is_member = [&](const std::string& text) { return text == member; };
+    const auto concerns = [&](const std::string& text) {
+        return is_member(text) ||
+               (text.size() == kAssetCodeBytes && has_text("asset/" + text, is_member));
+    };
+    const bool is_deal = key.starts_with("order/") || key.starts_with("grant/") ||
+                         key.starts_with("meter/") || key.starts_with("dispute/");
+    return !is_deal || has_text(key, concerns);
 }
 
 }  // namespace
 
-void InboxOracle::follow(const Overlay& state) {
+void InboxOracle::file(const Overlay& state, const Chain& chain, const Bytes& key) {
+    reports::subjects::Entries& places = filed_[key].places;
+    for (const auto& entry : places) {
+        entries_.erase(entry.first + key);
+    }
+    places = reports::subjects::entries_of(state, chain, key);
+    for (const auto& [place, leads] : places) {
+        entries_[place + key] = leads;
+    }
+}
+
+void InboxOracle::follow(const Overlay& state, const Chain& chain) {
     for (const auto& [key, value] : state.writes()) {
         Filed& filed = filed_[key];
         if (filed.value == value) {
             continue;
         }
-        for (const auto& entry : filed.places) {
-            entries_.erase(entry.first + key);
+        filed.value = value;
+        file(state, chain, key);
+        for (const ByteView prefix : reports::subjects::kDatasetParts) {
+            if (key.starts_with(prefix)) {
+                file(state, chain, "dataset/" + key.substr(prefix.size()));
+            }
         }
-        filed = {value, reports::subjects::entries_of(state, key)};
-        for (const auto& [place, leads] : filed.places) {
-            entries_[place + key] = leads;
+        for (auto& [party, tasks] : kept_) {
+            tasks.note_write(key);
         }
     }
 }
 
+std::string InboxOracle::compare(const reports::Source& whole, const reports::Options& options,
+                                 const reports::subjects::ReadEntries& read) {
+    const reports::TaskQuery all{.limit = kOracleRowsMax};
+    const auto ask = [&](const reports::Source& source) {
+        return options.party.empty() ? *reports::due(source, options)
+                                     : reports::tasks(source, options, all)->tables;
+    };
+    const journal::Tables expected = ask(whole);
+    for (const auto& count : expected.back().rows) {
+        kinds_.insert(count.front().text);
+    }
+    std::string odd = odd_task(expected, ask(*reports::subjects::narrow(whole, options, read)));
+    if (!odd.empty() || options.party.empty()) {
+        return odd;
+    }
+    reports::subjects::OrderTasks& kept = kept_[options.party];
+    SANQUAN_ASSERT(kept.update(whole, read).has_value());
+    if (kept.size() == 0 &&
+        !holds_role(whole.state, whole.context, options.party, wire::EXCHANGE)) {
+        return {};
+    }
+    const auto rest = *reports::subjects::narrow(whole, options, read, /*has_order_tasks=*/true);
+    odd = odd_task(expected, reports::tasks(rest, options, all, &kept)->tables);
+    return odd.empty() ? odd : ", with kept orders," + odd;
+}
+
 std::string InboxOracle::difference(const Overlay& state, const Chain& chain, Height height,
                                     TimeMs time) {
-    follow(state);
+    follow(state, chain);
     const auto read = [&](const Bytes& prefix, const Bytes& after, std::size_t limit) {
         reports::subjects::Entries page;
         for (auto at = entries_.upper_bound(std::max(prefix, after));
@@ -88,19 +155,19 @@ std::string InboxOracle::difference(const Overlay& state, const Chain& chain, He
         const reports::Source whole{
             state, scan,      now,
             rows,  Height{1}, {party.empty() ? "READER" : party, true, true, may, may}};
-        const reports::Options options{.party = party, .within_days = days};
-        const auto expected = task_lines(whole, options, kinds_);
-        const auto found =
-            task_lines(*reports::subjects::narrow(whole, options, read), options, kinds_);
-        std::vector<std::string> odd;
-        std::ranges::set_symmetric_difference(expected, found, std::back_inserter(odd));
-        if (!odd.empty()) {
+        if (const auto odd = compare(whole, {.party = party, .within_days = days}, read);
+            !odd.empty()) {
             return "within " + std::to_string(days) + " days, the list of " +
-                   whole.reader.organisation +
-                   (expected.contains(odd.front()) ? " lacks " : " wrongly has ") + odd.front();
+                   whole.reader.organisation + odd;
         }
     }
-    return {};
+    const std::string& member = parties.at(1 + ((calls_ + height.value) % (parties.size() - 1)));
+    const auto reads = [&](const Bytes& key) { return member_reads(state, member, key); };
+    const auto odd =
+        compare({state, scan, now, rows, Height{1}, {member, false, false, may, reads}},
+                {.within_days = days}, read);
+    return odd.empty() ? odd
+                       : "within " + std::to_string(days) + " days, the report for " + member + odd;
 }
 
 }  // namespace sanquan::contracts::testing

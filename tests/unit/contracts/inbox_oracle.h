@@ -10,13 +10,14 @@
 #include "contracts/core/contract.h"
 #include "ledger/state/overlay.h"
 #include "node/reports/subjects/lists.h"
+#include "node/reports/subjects/order_tasks.h"
 
 namespace sanquan::contracts::testing {
 
 class InboxOracle {
   public:
     // Files what has changed. The overlay lies over an empty state.
-    void follow(const Overlay& state);
+    void follow(const Overlay& state, const Chain& chain);
     // The first task of any party's inbox, or of the report about everybody, on which the two ways differ; or nothing.
     // Successive calls look ahead by different numbers of days.
     std::string difference(const Overlay& state, const Chain& chain, Height height, TimeMs time);
@@ -29,7 +30,12 @@ class InboxOracle {
         reports::subjects::Entries places;
     };
 
+    void file(const Overlay& state, const Chain& chain, const Bytes& key);
+    std::string compare(const reports::Source& whole, const reports::Options& options,
+                        const reports::subjects::ReadEntries& read);
+
     std::map<Bytes, Filed> filed_;
+    std::map<std::string, reports::subjects::OrderTasks> kept_;  // by party
     reports::subjects::Entries entries_;
     std::set<std::string> kinds_;
     std::size_t calls_ = 0;

@@ -1,0 +1,48 @@
+// Keeps the tasks from open orders in memory, for the exchanges and supervisors that have lately asked for a page. Thread-safe.
+//
+// Each page first takes in the blocks since that office's last one, so a node that nobody asks pays nothing.
+#pragma once
+
+#include <list>
+#include <memory>
+#include <mutex>
+#include <string>
+#include <utility>
+
+#include "node/ledger_service.h"
+
+namespace sanquan::reports::subjects {
+class OrderTasks;
+}
+
+namespace sanquan::node {
+
+class OfficeTasks {
+    struct Desk;
+
+  public:
+    // One office's tasks. Its other requests wait while this lives.
+    class Lease {
+      public:
+        Lease(const LedgerService& ledger, std::shared_ptr<Desk> desk);
+
+        // The tasks, with the writes up to `height` noted. The caller updates them with the state of that block.
+        reports::subjects::OrderTasks& follow(Height height);
+
+      private:
+        const LedgerService& ledger_;
+        std::shared_ptr<Desk> desk_;
+        std::unique_lock<std::mutex> lock_;
+    };
+
+    explicit OfficeTasks(const LedgerService& ledger) : ledger_(ledger) {}
+
+    Lease lease(const std::string& office);
+
+  private:
+    const LedgerService& ledger_;
+    std::mutex mutex_;                                                // guards the next one
+    std::list<std::pair<std::string, std::shared_ptr<Desk>>> desks_;  // the last to ask comes first
+};
+
+}  // namespace sanquan::node
