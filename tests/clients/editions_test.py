@@ -58,6 +58,8 @@ class Ledger(sanquan.AsyncClient):
             return STAMP | {"holdings": [{"asset": "A", "licences": licences}]}
         if path == "/v1/assets/A":
             return {"asset": {"source_class": "PERSONAL_DATA"}}
+        if path.endswith("/inspections"):
+            return STAMP
         if path == "/v1/access":
             return {"code": "OK", "seller": "X-S", "asset": "A", "order": "", "grant": query["grant"],
                     "fingerprint": self.all[query["edition"]]["content"]}
@@ -66,7 +68,7 @@ class Ledger(sanquan.AsyncClient):
         after = query.get("after") or 0
         last = min(after + min(query["limit"], 3), len(self.all))
         series = dict.fromkeys(("live", "approved", "frequency", "editions", "newest", "on_sale", "overdue", "on_time", "late"), 1)
-        series |= {"waiting": [], "revisions": self.revisions, "last_ms": "0", "due_ms": "0"}
+        series |= {"waiting": [], "revisions": self.revisions, "last_ms": "0", "due_ms": "0", "period_ms": "86400000"}
         return {"series": series, "next_after": last if last < len(self.all) else None,
                 "editions": [self.all[number] for number in range(after + 1, last + 1)]}
 

@@ -3,9 +3,11 @@
 from dataclasses import dataclass
 from pathlib import Path
 
+from .. import answers
 from ..amounts import Price
 from ..errors import SanquanError
 from .access import AccessFinder, check_access
+from .data_package import DataPackage
 from .destination import Destination
 from .edition_folder import EditionFolder, HeldEdition
 from .editions import AsyncEditions, edition_page
@@ -55,10 +57,19 @@ class FolderPass:
         self._seen: dict[int, Edition] = {}
         self._received: list[Edition] = []
         self.errors: list[SanquanError] = []
+        self.package = DataPackage(session, folder)
 
     async def run(self) -> FolderUpdate:
         await self._find_licences()
-        revisions = await self._list()
+        series = await self._list()
+        update = await self._take_all(series["revisions"])
+        try:
+            await self.package.update(series, self._seen)
+        except SanquanError as error:  # a follower must still hear of what has arrived
+            self.errors.append(error)
+        return update
+
+    async def _take_all(self, revisions: int) -> FolderUpdate:
         listed = sorted(self._seen)
         try:
             for number in listed:
@@ -86,8 +97,8 @@ class FolderPass:
             check_access(access, self._asset)
             self._grants = [access["grant"]] if access["grant"] else []  # our clock may be fast
 
-    async def _list(self) -> int:
-        """Reads the new editions and those to ask for again, or all of them after a change. Returns the series' revisions."""
+    async def _list(self) -> answers.Series:
+        """Reads the new editions and those to ask for again, or all of them after a change."""
         state, grant = self._folder.state, next(iter(self._grants), None)
         after = state["after"] if state["grants"] == self._grants else 0
         page = await edition_page(self._session, self._asset, after=after, grant=grant)
@@ -102,7 +113,7 @@ class FolderPass:
             if first <= after:
                 found += await self._editions.list(self._asset, after=first - 1, limit=min(last, after) - first + 1, grant=grant)
         self._seen = {edition.number: edition for edition in found}
-        return revisions
+        return page["series"]
 
     async def _entitlement(self, edition: Edition) -> tuple[str | None, bool]:
         """The licence that includes the edition, or the asset for an owner and the open channel. Also whether a complaint holds it."""
