@@ -20,7 +20,8 @@ class Examples(unittest.TestCase):
         with Practice(os.environ["SANQUAN_BIN"]) as market:
             folder, before = market.network.directory, market.balance(BUYER)
             done = subprocess.run([sys.executable, "-W", "always::ResourceWarning", "-c", script],
-                                  cwd=folder, capture_output=True, text=True, timeout=120, check=False)
+                                  cwd=folder, capture_output=True, text=True, timeout=120, check=False,
+                                  env=os.environ | {"SANQUAN_PROGRAM": str(market.program)})
             self.assertEqual((done.returncode, done.stderr), (0, ""), done.stderr)
             for shown in ("Daily rainfall CNY 500.00\nMonday,12 mm", "DELIVERED 500.00", "PRICE_MISMATCH CNY 500.00"):
                 self.assertIn(shown, done.stdout)

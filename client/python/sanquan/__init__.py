@@ -10,6 +10,7 @@ from .chain import Chain
 from .client import Api, Client
 from .errors import CallUnanswered, OutcomeUnknown, Refused, SanquanError, WrongContent
 from .events import Event
+from .frames.open_data import open_table
 from .keys import PrivateKey, Signer, key_registration
 from .profile import Node, Profile
 from .proof.edition import ProvenEdition, verify_edition
@@ -43,6 +44,7 @@ from .trade.syncing import FolderUpdate
 from .trade.tariffs import Tariff
 from .trade.tracing import Trace
 from .trade.values import fingerprint
+from .trade.vat import Vat
 from .transaction import Outcome, Transaction
 from .units import from_now, money
 
@@ -52,6 +54,6 @@ __all__ = [
     "HeldEdition", "HeldLicence", "Holding", "Inspection", "Inspections", "Listing", "Meter", "Money", "Node", "Offer", "Order",
     "OrderAccount", "Outcome", "OutcomeUnknown", "Parameter", "Party", "Payment", "Plan", "PrivateKey", "Profile", "ProvenEdition",
     "PublicKey", "Purchase", "Quote", "Refused", "Renewal", "Report", "Route", "Sale", "SanquanError", "Series", "Share", "Signer",
-    "Step", "Table", "Tariff", "Trace", "Trade", "Transaction", "Trust", "WrongContent", "fingerprint", "from_now",
-    "key_registration", "money", "verify", "verify_edition", "verify_trade", "verify_trust", "wire",
+    "Step", "Table", "Tariff", "Trace", "Trade", "Transaction", "Trust", "Vat", "WrongContent", "fingerprint", "from_now",
+    "key_registration", "money", "open_table", "verify", "verify_edition", "verify_trade", "verify_trust", "wire",
 ]

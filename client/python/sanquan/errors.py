@@ -28,8 +28,9 @@ class Refused(SanquanError):
         facts = self.facts | {name: str(amount) for name, amount in self.money.items()}
         would_pass = self.would_pass | {name: str(amount) for name, amount in self.would_pass_money.items()}
         sentence = result.get("zh" if language == "zh" else "en")
-        parts = [sentence, facts and f"facts: {facts}", would_pass and f"would pass: {would_pass}"]
-        super().__init__(result["code"], "\n  ".join([*map(str, filter(None, parts)), f"transaction {outcome.id}"]))
+        parts = [sentence, facts and f"facts: {facts}", would_pass and f"would pass: {would_pass}",
+                 outcome.id and f"transaction {outcome.id}"]
+        super().__init__(result["code"], "\n  ".join(map(str, filter(None, parts))))
         self.args = (outcome, language, places)  # task queues pickle exceptions by their arguments
 
 

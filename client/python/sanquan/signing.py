@@ -52,6 +52,7 @@ class KeyRing:
         self._profile, self._transport, self._clock = profile, transport, clock
         self._lock = asyncio.Lock()
         self._signers = {profile.organisation_id(name): signers for name, signers in given.items() if signers}
+        self.given = frozenset(self._signers)
 
     async def signers(self, organisation: str) -> Sequence[Signer]:
         if organisation not in self._signers:

@@ -5,7 +5,7 @@ from dataclasses import dataclass, field
 from ..base_error import require
 from ..codec import parse
 from .trade import Trade, verify_trade
-from .voucher import BYTES_MAX, Anchor, Fact, verify
+from .voucher import BYTES_MAX, Anchor, Fact, check_known_format, verify
 
 FORMAT = 3
 
@@ -32,6 +32,7 @@ def verify_edition(data: bytes, trusted: str | Anchor) -> ProvenEdition:
 
     `trusted` is as for `verify`. Then compare `content` with the `fingerprint` of your file.
     """
+    check_known_format(data)
     voucher = parse("TradeVoucher", data, BYTES_MAX)
     require(voucher.format == FORMAT and len(voucher.records) == 2 and not voucher.claims, "PROOF_INVALID", "the voucher shows no edition")
     trade, fact = verify_trade(voucher.records[0], trusted), verify(voucher.records[1], trusted)

@@ -7,7 +7,7 @@ from typing import Literal
 from ..codec import Json, Message, parse, to_json
 from ..base_error import require
 from ..transaction import is_ascending
-from .voucher import BYTES_MAX, Anchor, Fact, follow_path, verify
+from .voucher import BYTES_MAX, Anchor, Fact, check_known_format, follow_path, verify
 
 TradeKind = Literal["licence", "sale", "paid-use"]
 _KINDS: dict[str, TradeKind] = {"TRADE_SALE": "sale", "TRADE_PAID_USE": "paid-use"}
@@ -71,6 +71,7 @@ def verify_trade(data: bytes, trusted: str | Anchor) -> Trade:
 
     `trusted` is as for `verify`. Then check by `trade.id` that it is the trade that you expect.
     """
+    check_known_format(data)
     voucher = parse("TradeVoucher", data, BYTES_MAX)
     require(voucher.format == 2 and voucher.records, "PROOF_INVALID", "the voucher shows no trade")
     basis = verify(voucher.records[0], trusted)

@@ -88,7 +88,13 @@ def is_trade_voucher(data: bytes) -> bool:
     return data.startswith(b"\x08\x02")
 
 
+def check_known_format(data: bytes) -> None:
+    """Comes before the strict decoder, to which the fields of a newer format look like damage."""
+    require(data[:1] != b"\x08" or data[1:2] <= b"\x03", "UNSUPPORTED", "this voucher has a newer format; upgrade this package")
+
+
 def _parse_voucher(data: bytes) -> Message:
+    check_known_format(data)
     require(not is_trade_voucher(data), "UNSUPPORTED", "this is the voucher of a trade; call verify_trade")
     require(not data.startswith(b"\x08\x03"), "UNSUPPORTED", "this is the voucher of an edition; call verify_edition")
     voucher = parse("Voucher", data, BYTES_MAX)

@@ -2,13 +2,13 @@
 
 import asyncio
 import dataclasses
-import logging
 import time
 from typing import cast
 
 from .. import answers, wire
 from ..codec import encode
 from ..errors import Refused, SanquanError, require
+from ..program import warn
 from ..proof.edition import FORMAT, verify_edition
 from ..proof.voucher import verify
 from .holdings import AsyncHoldings
@@ -21,7 +21,6 @@ _FIRST_CALENDAR_RULES = 5
 _PAGE_SIZE = 200
 _REPEATS_SOUGHT_MAX = 100
 _POLL_SECONDS = 0.1
-_log = logging.getLogger("sanquan")
 
 
 def _path(asset: str) -> str:
@@ -42,6 +41,22 @@ async def require_calendars(session: Session, what: str) -> None:
     """`what` is a plural."""
     require(int((await session.get(answers.NodeStatus, "/v1/status")).get("rules", 1)) >= _FIRST_CALENDAR_RULES, "UNSUPPORTED",
             f"{what} need rules version {_FIRST_CALENDAR_RULES}; `sanquan status` shows this ledger's version")
+
+
+def warn_of_same_period(asset: str, number: int, other: int | None) -> None:
+    if other:
+        warn(f"the period of edition {number} of {asset} already has edition {other}, so buyers get both; a correction needs `replaces`")
+
+
+async def recent_editions(session: Session, asset: str) -> answers.EditionPage:
+    """Those among which a repeat is sought, the newest first."""
+    return await edition_page(session, asset, _REPEATS_SOUGHT_MAX, newest="true")
+
+
+def find_repeat(page: answers.EditionPage, content: str, date: str, replaces: int | None) -> Edition | None:
+    """The ledger would take the same bytes again after midnight, a withdrawal or a further correction."""
+    return next((one for one in map(Edition.from_json, page["editions"])
+                 if one.content == content and (one.replaces == replaces if replaces else date in ("", one.date))), None)
 
 
 def _entitlement(grant: HasId | str | None, order: HasId | str | None) -> dict[str, object]:
@@ -91,12 +106,10 @@ class AsyncEditions:
         if replaces is not None:
             check_edition_number(replaces)
         about: wire.EditionNote = {"size": size, "date": date, "note": note, "name": name, "replaces": replaces or 0}
-        page = await edition_page(self._session, asset, _REPEATS_SOUGHT_MAX, newest="true")
+        page = await recent_editions(self._session, asset)
         if page["series"]["live"]:
-            # The ledger would take the same bytes again after midnight, a withdrawal or a further correction.
-            for one in map(Edition.from_json, page["editions"]):
-                if one.content == content and (one.replaces == replaces if replaces else date in ("", one.date)):
-                    return one
+            if same := find_repeat(page, content, date, replaces):
+                return same
             return await self._publish(asset, {"record_collection": {"asset": asset, "content": content, "edition": about}})
         present = (await self._session.get(answers.Asset, f"/v1/assets/{segment(asset)}"))["asset"]["content"]
         if present == content and page["editions"] and page["editions"][0]["content"] == content:
@@ -183,9 +196,7 @@ class AsyncEditions:
             outcome = refusal.outcome
         named = {fact["name"]: int(fact["value"]) for fact in outcome.results[0].get("facts") or [] if fact["value"].isdecimal()}
         require("edition" in named, "BAD_ANSWER", f"the receipt of transaction {outcome.id} names no edition")
-        if doubled := named.get("same_period_as"):
-            _log.warning("edition %s of %s has the period of edition %s, so buyers get both; a correction needs `replaces`",
-                         named["edition"], asset, doubled)
+        warn_of_same_period(asset, named["edition"], doubled := named.get("same_period_as"))
         edition = await self._load(asset, named["edition"], outcome.height)
         return dataclasses.replace(edition, same_period_as=doubled, older_than=named.get("older_than"))
 

@@ -17,6 +17,7 @@ from .series import Series
 from .session import Session, collect, segment
 from .tariffs import Tariff, fee_of, load_tariffs, set_fee
 from .values import Duration, HasId, duration_ms, duration_of, end_ms, id_of, sorted_actions, text_of, time_of
+from .vat import Vat, read_vat, with_vat
 
 # An older node says nothing about a listing's product.
 _NOTHING_ABOUT: answers.ListingAbout = {"title": {}, "description": {}, "seller_name": {}, "media_type": "", "content": "",
@@ -59,6 +60,12 @@ class Listing:
     def fee(self) -> int:
         """The exchange's share of each payment, in basis points. It is 0 for a visitor, who sees no split."""
         return fee_of(self.raw["terms"].get("split", []))
+
+    @property
+    def vat(self) -> Vat | None:
+        """None if the seller has stated no rate."""
+        raw = self.raw.get("about", _NOTHING_ABOUT).get("vat")
+        return Vat(raw["rate_basis_points"], raw["included"], raw.get("exempt", False)) if raw else None
 
     @property
     def order_price(self) -> Money | None:
@@ -115,7 +122,8 @@ class AsyncListings:
     async def create(self, asset: str, *, grant: HasId | str, price: Price, term: Duration, exchange: str,
                      split: Sequence[Share] | None = None, until: datetime | Duration = "365d", actions: Sequence[wire.Action] = ("USE",),
                      purposes: Sequence[str] = (), constraints: Sequence[wire.Constraint] = (), exclusive: bool = False,
-                     reference: str | None = None, sealed_only: bool = False, plan: Plan | None = None) -> Listing:
+                     reference: str | None = None, sealed_only: bool = False, plan: Plan | None = None,
+                     vat: Vat | str | None = None) -> Listing:
         """Offers licences under your operating right. The exchange must approve the listing; `sell` does all the steps before it.
 
         By default, the exchange gets its tariff, and you get the rest as the owner. A repeated `reference` returns the first listing.
@@ -135,7 +143,7 @@ class AsyncListings:
             terms["plan"] = plan.to_wire()
         if not split:
             await self._charge(terms)
-        return await self._submit(terms)
+        return await self._submit(terms, None if vat is None else await read_vat(self._session, vat))
 
     async def add_plan(self, beside: HasId | str, name: str, *, term: Duration, price: Price | None = None, trial: bool = False,
                        history: Duration | Literal["all"] | None = None, subscription: bool | None = None,
@@ -168,6 +176,11 @@ class AsyncListings:
         terms["replaces"] = model.id
         return await self._derive(model, terms, price or model.price, model.term if term is None else term, until, reference, fee)
 
+    async def set_vat(self, listing: HasId | str, vat: Vat | str) -> Listing:
+        """States the VAT of later orders: "6%" within the price, "6% extra", or "exempt". New prices and plans keep it."""
+        outcome = await self._client.send({"set_vat": (await read_vat(self._session, vat)).to_wire() | {"listing": id_of(listing)}})
+        return await self._load(id_of(listing), outcome.height)
+
     async def pause(self, listing: HasId | str) -> Listing:
         """Takes no orders until you `resume`."""
         return await self._change(listing, "PAUSE")
@@ -189,16 +202,16 @@ class AsyncListings:
         if until is not None:
             terms["valid_until_ms"] = end_ms(until, await self._session.now_ms())
         terms["reference"] = reference or terms["reference"]
-        return await self._submit(terms)
+        return await self._submit(terms, model.vat)
 
     async def _charge(self, terms: wire.CreateListing, fee: int | None = None) -> None:
         if fee is None and (tariff := (await self.tariffs()).get(terms["exchange"])):
             fee = tariff.calls if terms.get("calls") else tariff.files
         set_fee(terms, self._session.organisation, fee)
 
-    async def _submit(self, terms: wire.CreateListing) -> Listing:
+    async def _submit(self, terms: wire.CreateListing, vat: Vat | None) -> Listing:
         try:
-            outcome = await self._client.send({"create_listing": terms})
+            outcome = await self._client.send(*with_vat({"create_listing": terms}, vat))
         except Refused as refusal:
             if refusal.code != "REFERENCE_USED" or (first := await self._load(refusal.facts["used_by"])).asset != terms["asset"]:
                 raise

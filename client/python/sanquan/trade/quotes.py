@@ -6,6 +6,7 @@ from datetime import timedelta
 from .. import answers
 from ..amounts import Money, Price
 from ..errors import SanquanError, require
+from ..program import warn
 from .holdings import optional_holding
 from .listings import AsyncListings, Listing
 from .offers import AsyncOffers
@@ -88,6 +89,11 @@ async def check_quote(session: Session, quote: Quote, max_price: Price | None) -
     if quote.replaced and max_price is None:
         check_no_dearer(quote, quote.replaced.order_price, quote.replaced.term)
     await check_price(session, quote.order_price, max_price)
+    listing = quote.listing
+    if quote.order_price and (vat := listing.vat) and vat.rate and not vat.included:
+        warn(f"the VAT of {listing.id} is {vat}: you owe it to the seller outside the ledger, and `max_price` does not count it")
+    if listing.series and listing.series.overdue:
+        warn(f"series {listing.asset} has been overdue since {listing.series.due}; ask its seller whether more editions will come")
 
 
 async def is_same_plan(session: Session, one: HasId | str, other: str) -> bool:

@@ -5,8 +5,9 @@ import tempfile
 from contextlib import nullcontext
 from pathlib import Path
 
-from ..errors import SanquanError, WrongContent
+from ..errors import SanquanError
 from .call_licence import have_calls_delivered
+from .delivery_checks import check_delivery
 from .destination import file_errors
 from .edition_folder import EditionFolder
 from .holdings import AsyncHoldings
@@ -24,9 +25,11 @@ async def _receive_and_discard(session: Session, order: Order, downloads: Downlo
         scratch, is_evidence = Path(tempfile.mkdtemp(prefix="sanquan-")), False
     try:
         async with downloads.to(session, scratch / "delivery") as destination:
-            return (await Buyer(session, destination, downloads.progress).receive(order)).order
-    except WrongContent:
-        is_evidence = True
+            order = (await Buyer(session, destination, downloads.progress).receive(order)).order
+        await check_delivery(session, order, destination.file)
+        return order
+    except SanquanError as error:
+        is_evidence = error.code in ("WRONG_CONTENT", "NOT_AS_DESCRIBED")
         raise
     finally:
         if not is_evidence:

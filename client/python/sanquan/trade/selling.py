@@ -1,28 +1,38 @@
-"""Selling a file that one organisation owns alone. The node says which step is ready, and we write its operation ourselves."""
+"""Selling a file that one organisation owns alone. The node says which step is ready.
+
+The `sanquan` program inspects the file and signs that step. Without the program, we write the operation ourselves.
+"""
 
 import asyncio
 import mimetypes
 import re
 import time
-from dataclasses import dataclass, replace
+from dataclasses import dataclass, field, replace
 from pathlib import Path
 from typing import Literal
 
 from .. import answers, wire
 from ..amounts import Money
 from ..errors import Refused, SanquanError, require
+from ..program import Program, warn
+from ..transaction import Outcome
 from .assets import Sale
 from .editions import edition_page, require_calendars
+from .file_checks import Reading, check_not_empty, check_unsigned, refuse_without_program, size_of, tell_findings
+from .hosting import find_host, hand_to_host, load_service
 from .kept_editions import keep_edition
 from .listings import AsyncListings, Listing
 from .plans import Plan
-from .publishing import date_in_name, size_of
+from .publishing import date_in_name
+from .repeated_nights import Rows, marked_note
 from .rights import OPERATING_ACTIONS
 from .served_files import ServedFiles
 from .series import period_of
+from .service import Source
 from .session import Session, segment
 from .tariffs import check_fee, set_fee
 from .values import duration_ms, fingerprint
+from .vat import Vat, with_vat
 
 SourceClass = Literal["ENTERPRISE_DATA", "PUBLIC_DATA"]
 
@@ -47,6 +57,10 @@ class Description:
     access: wire.AccessLevel
     identifier: str | None
     updates: str | None = None
+    date: str | None = None
+    rows: Rows | None = None
+    promise_columns: bool = False
+    reading: Reading = field(default_factory=Reading)
 
 
 @dataclass(frozen=True)
@@ -58,10 +72,31 @@ class Terms:
     again: bool
     plan: Plan | None = None
     fee: int | None = None
+    vat: Vat | None = None
+    host: str | None = None
 
 
 def _text(text: str) -> wire.Text:
     return {"zh": text} if re.search("[\u4000-\u9fff]", text) else {"en": text}
+
+
+def _term_options(terms: Terms) -> dict[str, object]:
+    plan = terms.plan or Plan()
+    history = "all" if plan.history == "all" else f"{duration_ms(plan.history)}ms" if duration_ms(plan.history) else "none"
+    term = f"{terms.term_ms // 1000}s" if terms.term_ms % 1000 == 0 else f"{terms.term_ms}ms"
+    return {"price": f"{terms.price.amount:f}:{terms.price.currency}", "term": term, "purpose": terms.purposes, "exchange": terms.exchange,
+            "again": terms.again, "plan": plan.name, "history": plan.subscription and history, "fee": terms.fee, "vat": terms.vat}
+
+
+def _warn_of_original(asset: str | None) -> None:
+    if asset:
+        warn(f"the same data is registered already as {asset}, and the offices will see that")
+
+
+def _raise_if_blocked(sale: Sale) -> None:
+    for blocked in sale.steps:
+        if blocked.state == "blocked":
+            raise SanquanError(blocked.refusal or "REFUSED_BY_LEDGER", f"{blocked.sentence} See assets.steps({sale.asset!r}).")
 
 
 class Seller:
@@ -71,46 +106,111 @@ class Seller:
         self._first_edition: list[wire.Operation] = []  # describes edition 1 of a series, beside its first listing
 
     async def sell(self, file: Path, about: Description, wait_ms: int) -> Sale:
-        require(self._terms.price.minor and self._terms.term_ms > 0, "BAD_REQUEST", "the price and the term must be above zero")
-        check_fee(self._terms.fee)
-        if self._terms.plan:
-            self._terms.plan.to_wire()  # a malformed history must register nothing
-            await self._session.require_editions("series and plans")
-        if about.updates == "working-days":
-            await require_calendars(self._session, "promises of working days")
-        folder, seller = self._client.profile.folder, self._session.organisation
-        served = ServedFiles(folder, seller) if folder else None
+        await self._check_wish(file, about)
+        folder, program = self._client.profile.folder, self._session.program()
+        served = ServedFiles(folder, self._session.organisation) if folder else None
         known = served.find(file) if served and not about.identifier else None
         if known and self._terms.again and (await self._load(known["asset"])).raw["asset"]["status"] in _ENDED:
             known = None
         content = await asyncio.to_thread(fingerprint, file, bytes.fromhex((known or {}).get("salt", "")), chain=self._client.chain)
-        asset = known["asset"] if known else await self._register(await self._registration(file, content, about))
+        asset = known["asset"] if known else await self._find_registered(await self._registration(file, content, about))
+        if program:
+            sale = await self._run(program, file, about, await self._load_same(asset, file, content, about) if asset else None)
+        else:
+            refuse_without_program(promise_columns=about.promise_columns)
+            await check_unsigned(self._session, file, about.reading, asset)
+            if self._terms.term_ms < _DAY_MS:
+                warn('the term is less than a day; write months and years in days, such as "180d"')
+            asset = asset or await self._register(await self._registration(file, content, about))
+            sale = await self._load_same(asset, file, content, about)
+            if about.updates:
+                await self._prepare_series(asset, file, content, about, served)
+            if served:
+                await served.add(asset, file)
+            sale = await self._advance(sale)
+        deadline, is_completed = time.monotonic() + wait_ms / 1000, False
+        while True:
+            sale = await self._with_own_listing(sale)
+            if sale.listing and not is_completed:
+                await self._complete_listing(sale.listing, file, content, served)
+                sale, is_completed = await self._with_own_listing(await self._load(sale.asset)), True
+            _raise_if_blocked(sale)
+            if sale.on_sale or time.monotonic() >= deadline:
+                return sale
+            await asyncio.sleep(_POLL_SECONDS)
+            sale = await self._load(sale.asset)
+            if any(one.state == "ready" and one.name in _OWN_STEPS for one in sale.steps):
+                sale = await (self._run(program, file, about, sale) if program else self._advance(sale))
+
+    async def _check_wish(self, file: Path, about: Description) -> None:
+        """A mistake in the arguments must register nothing."""
+        require(self._terms.price.minor and self._terms.term_ms > 0, "BAD_REQUEST", "the price and the term must be above zero")
+        require(about.updates or not (about.date or about.rows or about.promise_columns), "BAD_REQUEST",
+                "only a series has `date`, `rows` and `promise_columns`; pass `updates` too")
+        require(str(about.source) != "PERSONAL_DATA", "BAD_REQUEST", "personal data needs a salt; run `sanquan sell --source personal`")
+        check_fee(self._terms.fee)
+        marked_note("", about.rows)
+        if self._terms.plan:
+            self._terms.plan.to_wire()
+            await self._session.require_editions("series and plans")
+        if about.updates == "working-days":
+            await require_calendars(self._session, "promises of working days")
+        check_not_empty(file)
+        if self._terms.host:
+            await find_host(self._session, self._terms.host)
+
+    async def _load_same(self, asset: str, file: Path, content: str, about: Description) -> Sale:
+        """A repeated call continues its sale. Unlike the command line, it never replaces the listing, because nobody sees a preview."""
         sale = await self._load(asset)
         require(sale.raw["asset"]["status"] not in _ENDED, "SALE_ENDED", f"{asset} was refused or cancelled; pass again=True to start anew")
         require(sale.raw["asset"]["content"] == content, "NOT_AS_REGISTERED",
-                f"{file} differs from the registered asset {asset}; pass a new `identifier` to sell it as another")
-        require(sale.raw["owners"] == [seller], "BAD_REQUEST", f"{asset} has other owners; continue with `sanquan sell`")
-        if about.updates:
-            await self._prepare_series(asset, file, content, served)
-        if served:
-            await served.add(asset, file)
-        await self._with_own_listing(sale)
-        deadline = time.monotonic() + wait_ms / 1000
-        while not (sale := await self._with_own_listing(await self._advance(sale))).on_sale and time.monotonic() < deadline:
-            await asyncio.sleep(_POLL_SECONDS)
-            sale = await self._load(asset)
-        return sale
-
-    async def _prepare_series(self, asset: str, file: Path, content: str, served: ServedFiles | None) -> None:
-        page = await edition_page(self._session, asset, 1)
-        require(page["series"]["live"], "NOT_AS_REGISTERED",
+                f"{file} differs from the registered asset {asset}; `publish` it as an edition, or sell it under a new `identifier`")
+        require(sale.raw["owners"] == [self._session.organisation], "BAD_REQUEST",
+                f"{asset} has other owners; continue with `sanquan sell`")
+        require(not about.updates or (await edition_page(self._session, asset, 1))["series"]["live"], "NOT_AS_REGISTERED",
                 f"{asset} is a one-off file; to make it a series, run `sanquan sell --asset {asset} --updates FREQUENCY`")
+        return await self._with_own_listing(sale)
+
+    async def _run(self, program: Program, file: Path, about: Description, sale: Sale | None) -> Sale:
+        options = about.reading.options() | {"promise_columns": about.promise_columns, "yes": True}
+        if sale:
+            options |= {"asset": sale.asset, "listing": sale.listing}
+        else:
+            options |= {"title": about.title, "description": about.description, "sector": await self._session.sector_code(about.sector),
+                        "source": about.source, "level": about.level, "access": about.access, "updates": about.updates,
+                        "identifier": about.identifier or file.name}
+        if not sale or not sale.listing:
+            options |= _term_options(self._terms) | {"date": about.date, "rows": about.rows}
+        try:
+            answer = await program.run("sell", file, **options)
+        except SanquanError as error:
+            if "code" not in (result := error.problem.get("result") or {}):
+                raise
+            raise await self._session.refusal(Outcome("", "final", False, None, False, {"results": [result]})) from error
+        if not sale:
+            tell_findings(file, answer)
+            _warn_of_original(answer.get("same_content_as"))
+        return await self._load(answer["asset"])
+
+    async def _complete_listing(self, listed: str, file: Path, content: str, served: ServedFiles | None) -> None:
+        """A host can read what it keeps, so it gets the file only when the authorities have approved it."""
+        session, terms, listings = self._session, self._terms, AsyncListings(self._session)
+        listing = await listings.get(listed)
+        if terms.vat and listing.vat != terms.vat:
+            await listings.set_vat(listing, terms.vat)
+        if terms.host:
+            await hand_to_host(session, Source(terms.host, listing.asset, content), file, served)
+        elif (own := await load_service(session, session.organisation)).get("host") and listing.asset not in own.get("hosted_assets", []):
+            warn(f"nobody can buy {listing.asset}, because your host does not have it; repeat `sell` with host={own['host']!r}")
+
+    async def _prepare_series(self, asset: str, file: Path, content: str, about: Description, served: ServedFiles | None) -> None:
+        page = await edition_page(self._session, asset, 1)
         if served:
             copy = await asyncio.to_thread(keep_edition, served, self._client.chain, asset, file)
             require(copy.content == content, "FILE_CHANGED", f"{file} is still being written")
         if not page["series"]["newest"]:
             self._first_edition = [{"record_collection": {"asset": asset, "content": content, "edition": {
-                "size": size_of(file), "name": file.name, "date": date_in_name(file)}}}]
+                "size": size_of(file), "name": file.name, "date": about.date or date_in_name(file), "note": marked_note("", about.rows)}}}]
 
     async def _registration(self, file: Path, content: str, about: Description) -> wire.RegisterAsset:
         seller = self._session.organisation
@@ -129,17 +229,22 @@ class Seller:
             registration["details"] = {"description": _text(about.description)}
         return registration
 
-    async def _register(self, registration: wire.RegisterAsset) -> str:
+    async def _find_registered(self, registration: wire.RegisterAsset) -> str | None:
         """A dry run finds an earlier registration without leaving a refusal on the ledger."""
+        refusal = await self._session.would_refuse({"register_asset": registration})
+        if refusal and refusal.code != "DUPLICATE_DATASET":
+            raise refusal
+        return refusal.facts["asset"] if refusal else None
+
+    async def _register(self, registration: wire.RegisterAsset) -> str:
         try:
-            if foreseen := await self._session.would_refuse({"register_asset": registration}):
-                raise foreseen
             outcome = await self._client.send({"register_asset": registration})
         except Refused as refusal:
             if refusal.code != "DUPLICATE_DATASET":
                 raise
             return refusal.facts["asset"]
         self._height = outcome.height
+        _warn_of_original(next((one["value"] for one in outcome.results[0].get("facts") or [] if one["name"] == "same_content_as"), None))
         return outcome.subject
 
     async def _load(self, asset: str) -> Sale:
@@ -178,15 +283,12 @@ class Seller:
             unsigned.remove(step)
             first = self._first_edition if step == "offer" else []
             try:
-                self._height = (await self._client.send(*first, self._operation(step, sale))).height
+                self._height = (await self._client.send(*first, *with_vat(self._operation(step, sale), self._terms.vat))).height
             except Refused as refusal:
                 if refusal.code not in _OVERTAKEN:
                     raise
                 self._height = refusal.outcome.height
             sale = await self._load(sale.asset)
-        for blocked in sale.steps:
-            if blocked.state == "blocked":
-                raise SanquanError(blocked.refusal or "REFUSED_BY_LEDGER", f"{blocked.sentence} See assets.steps({sale.asset!r}).")
         return sale
 
     def _operation(self, step: str, sale: Sale) -> wire.Operation:

@@ -119,11 +119,14 @@ class SellerRequests:
                 raise
             return {}
 
+    async def _find_service(self) -> Node:
+        return await find_service(self._session, self._source.seller)
+
     async def _patiently(self, attempt: Callable[[Transport], Awaitable[T]]) -> T:
         pause, clock_rounds, self._deadline = 0.05, 0, time.monotonic() + self._session.timeout
         while True:
             try:
-                node = await find_service(self._session, self._source.seller)
+                node = await self._find_service()
                 with seller_errors(self._source.seller, node):
                     transport = transport_to(self._session, node)
                     try:

@@ -4,8 +4,8 @@ import asyncio
 import re
 import time
 from collections.abc import AsyncGenerator, Awaitable, Callable
-from contextlib import aclosing
-from dataclasses import dataclass, field
+from contextlib import aclosing, suppress
+from dataclasses import dataclass, field, replace
 from typing import TypedDict, TypeVar, cast
 from urllib.parse import quote
 
@@ -14,6 +14,8 @@ from ..amounts import Currencies
 from ..errors import Refused, SanquanError, require
 from ..keys import Signer
 from ..ledger_client import LedgerClient
+from ..profile import Profile
+from ..program import Program, find_program
 from ..references import KnownRules
 from ..transaction import Outcome
 
@@ -50,6 +52,7 @@ class Session:
     signer: Callable[[], Awaitable[Signer | None]]
     timeout: float
     rules: KnownRules = field(default_factory=KnownRules)
+    has_own_signers: bool = False
 
     @property
     def language(self) -> str:
@@ -59,6 +62,15 @@ class Session:
     def organisation(self) -> str:
         require(self.client.organisation, "NO_SIGNING_KEY", 'this client is anonymous; use Client(profile, "ORGANISATION")')
         return self.client.organisation
+
+    def program(self) -> Program | None:
+        """The `sanquan` program, if it is installed and would act on this client's ledger with this client's keys."""
+        path, profile = find_program(), self.client.profile
+        if path and profile.folder and self.client.organisation and not self.has_own_signers:
+            with suppress(SanquanError):
+                if replace(Profile.load(profile.folder), language=profile.language) == profile:
+                    return Program(path, self.language, profile.folder, self.organisation)
+        return None
 
     async def refusal(self, outcome: Outcome) -> Refused:
         return Refused(outcome, self.language, await self.currencies.places_in(outcome.results))

@@ -8,6 +8,7 @@ from ..amounts import Price
 from ..errors import SanquanError
 from .access import AccessFinder, check_access
 from .data_package import DataPackage
+from .delivery_checks import warn_of_misdescribed
 from .destination import Destination
 from .edition_folder import EditionFolder, HeldEdition
 from .editions import AsyncEditions, edition_page
@@ -67,6 +68,7 @@ class FolderPass:
             await self.package.update(series, self._seen)
         except SanquanError as error:  # a follower must still hear of what has arrived
             self.errors.append(error)
+        await warn_of_misdescribed(self._session, self._asset, [held.file for held in update.received])
         return update
 
     async def _take_all(self, revisions: int) -> FolderUpdate:
