@@ -3,7 +3,17 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
-import { decode, digest, encode, importKey, toHex, verifyFile } from "../dist/index.js";
+import {
+  claimedGenesis,
+  decode,
+  digest,
+  encode,
+  importKey,
+  toHex,
+  verifyEdition,
+  verifyFile,
+  verifyTrade,
+} from "../dist/index.js";
 import { changes, expectAgreement, LONG, seal, varyEvery } from "./support.mjs";
 
 const filler = (byte) => toHex(new Uint8Array(32).fill(byte));
@@ -160,4 +170,10 @@ test("a trade's voucher shows its trade, and its genuine parts do not combine in
     const forged = encode("TradeVoucher", { ...shared, ...change });
     assert.throws(() => verifyFile(forged, genesis), { code: "PROOF_INVALID" });
   }
+});
+
+test("a voucher of a newer format is named as such", () => {
+  const withUnknownField = Uint8Array.of(8, 4, 0xf8, 7, 1);
+  for (const read of [verifyFile, verifyTrade, verifyEdition, claimedGenesis])
+    assert.throws(() => read(withUnknownField, filler(1)), { code: "UNSUPPORTED", message: /newer format/ });
 });

@@ -4,7 +4,7 @@ import { decode } from "../codec.js";
 import { check } from "../error.js";
 import type { EditionRecord } from "../generated/decoded.js";
 import { type VerifiedTrade, verifyTrade } from "./trade.js";
-import { type Trusted, verifyVoucher } from "./voucher.js";
+import { checkKnownFormat, type Trusted, verifyVoucher } from "./voucher.js";
 
 /** It proves the purchase, and the edition's number, date and fingerprint, but not that the licence includes the edition. */
 export interface VerifiedEdition extends VerifiedTrade {
@@ -20,6 +20,7 @@ export function isEditionVoucher(bytes: Uint8Array): boolean {
 
 /** Returns what the voucher proves, with the assumptions of its later part, or throws a SanquanError. */
 export function verifyEdition(bytes: Uint8Array, trusted: Trusted): VerifiedEdition {
+  checkKnownFormat(bytes);
   const { format, records, claims } = decode("TradeVoucher", bytes);
   check(
     format === EDITION_VOUCHER_FORMAT && records.length === 2 && claims.length === 0,

@@ -4,7 +4,7 @@ import { attempt, check } from "../error.js";
 import { isEditionVoucher, type VerifiedEdition, verifyEdition } from "./edition.js";
 import { isTradeVoucher, type VerifiedTrade, verifyTrade } from "./trade.js";
 import { decodeTrustFile, type VerifiedTrust, verifyTrust } from "./trust.js";
-import { type Trusted, type VerifiedVoucher, verifyVoucher } from "./voucher.js";
+import { checkKnownFormat, type Trusted, type VerifiedVoucher, verifyVoucher } from "./voucher.js";
 
 /** Verifies a voucher of any format, a checkpoint or a trust file, as `sanquan verify` does. */
 export function verifyFile(
@@ -24,6 +24,7 @@ export function verifyFile(
 
 /** The genesis digest that a file names, for messages. Verifying against it proves nothing: anybody can start a chain. */
 export function claimedGenesis(bytes: Uint8Array): string {
+  checkKnownFormat(bytes);
   const part = isEditionVoucher(bytes) ? 1 : isTradeVoucher(bytes) ? 0 : undefined;
   const voucher = part === undefined ? bytes : (decode("TradeVoucher", bytes).records[part] ?? "");
   return (attempt(() => decodeTrustFile(bytes)) ?? decodeTrustFile(decode("Voucher", voucher).trust)).chain.id;

@@ -6,7 +6,7 @@ import { check } from "../error.js";
 import type * as decoded from "../generated/decoded.js";
 import { followPath } from "./claims.js";
 import { decodeTrustFile } from "./trust.js";
-import { type Trusted, type VerifiedVoucher, verifyVoucher } from "./voucher.js";
+import { checkKnownFormat, type Trusted, type VerifiedVoucher, verifyVoucher } from "./voucher.js";
 
 /** Anybody may choose any name, so rely on the id. */
 export interface TradeParty {
@@ -133,6 +133,7 @@ function addNames(trade: Trade, basis: VerifiedVoucher, parts: string[], trusted
 
 /** Returns the one trade that the voucher proves, or throws a SanquanError. Check by its id that it is the one you expect. */
 export function verifyTrade(bytes: Uint8Array, trusted: Trusted): VerifiedTrade {
+  checkKnownFormat(bytes);
   const { format, records, claims } = decode("TradeVoucher", bytes);
   check(format === 2 && records.length > 0, INVALID, "the voucher shows no trade");
   const basis = verifyVoucher(fromHex(records[0]), trusted);

@@ -33,7 +33,19 @@ export interface VerifiedVoucher extends NetworkName {
   };
 }
 
+const NEWEST_FORMAT = 3;
+
+/** The format stands first. Strict decoding would take a newer voucher for a damaged one. */
+export function checkKnownFormat(bytes: Uint8Array): void {
+  check(
+    !(bytes[0] === 8 && bytes[1] > NEWEST_FORMAT),
+    "UNSUPPORTED",
+    "the voucher has a newer format; upgrade this program",
+  );
+}
+
 function decodeVoucher(bytes: Uint8Array): Voucher {
+  checkKnownFormat(bytes);
   const voucher = decode("Voucher", bytes);
   check(voucher.format === 1, "UNSUPPORTED", `voucher format ${voucher.format} is unknown`);
   const checksum = hexDigest("sha256", domain("voucher"), encode("Voucher", { ...voucher, checksum: "" }));
