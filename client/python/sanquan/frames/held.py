@@ -35,7 +35,8 @@ async def _find_asset(session: Session, what: str) -> str:
         await edition_page(session, what, 1)  # a wrong code must leave no folder behind
         return what
     holdings = await AsyncHoldings(session).list()
-    found = [one for one in holdings if what.casefold() in (str(name).casefold() for name in (one.asset, *one.raw["title"].values()) if name)]
+    found = [one for one in holdings
+             if what.casefold() in (str(name).casefold() for name in (one.asset, *one.raw["title"].values()) if name)]
     require(found, "NOT_FOUND", f"you hold nothing called {what!r}; `buy` it first, or pass its code. "
                                 f"You hold {[one.title for one in holdings[:_TITLES_SHOWN_MAX]] or 'no licence'}")
     require(len(found) == 1, "BAD_REQUEST", f"several datasets are called {what!r}; pass one of {[one.asset for one in found]}")

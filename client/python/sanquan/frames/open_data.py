@@ -6,6 +6,7 @@ import http.client
 import io
 import json
 import re
+import ssl
 import string
 import urllib.error
 import urllib.parse
@@ -47,7 +48,10 @@ def _get(url: str, size_max: int, timeout: float) -> tuple[bytes, Message]:
     except urllib.error.HTTPError as refusal:
         raise _refusal(url, refusal) from None
     except (OSError, ValueError, http.client.HTTPException) as error:
-        raise SanquanError("UNREACHABLE", f"{url} did not answer: {getattr(error, 'reason', error)}") from error
+        reason = getattr(error, "reason", error)
+        require(not isinstance(reason, ssl.SSLCertVerificationError), "WRONG_SERVER",
+                f"this machine does not trust the certificate of {url}; use a portal's address, or name its CA in SSL_CERT_FILE")
+        raise SanquanError("UNREACHABLE", f"{url} did not answer: {reason}") from error
 
 
 def _load_inspections(url: str, timeout: float) -> answers.FileInspections | None:

@@ -70,11 +70,12 @@ def _batches(files: Sequence[TableFile], needs_counts: bool) -> Iterator[list[tu
 
 
 def _parse_csv(body: bytes, layout: FileLayout, numbers: dict[str, str]) -> pandas.DataFrame:
-    """Columns other than `numbers` stay text."""
+    """Columns other than `numbers` stay text. Dates repeat, so they are read faster as categories."""
+    texts = {one["name"]: "category" if one["type"] == "date" else str for one in layout.fields if one["name"] not in numbers}
     missing = {one["name"]: [*(MISSING_MARKS if one["name"] in numbers else [""]), *one.get("missingValues", ())] for one in layout.fields}
     frame = pandas.read_csv(io.BytesIO(body), sep=layout.delimiter, quoting=csv.QUOTE_MINIMAL if layout.quoting else csv.QUOTE_NONE,
-                            header=None, names=list(missing), dtype={name: str for name in missing if name not in numbers},
-                            na_values=missing, keep_default_na=False, low_memory=False, **_EXACT)
+                            header=None, names=list(missing), dtype=texts, na_values=missing,
+                            keep_default_na=False, low_memory=False, **_EXACT)
     if len(frame) and not frame.index.equals(pandas.RangeIndex(len(frame))):
         raise ValueError("a row has more cells than there are columns")
     for name in numbers.keys() & missing.keys():
@@ -161,6 +162,10 @@ def read_table(files: Sequence[TableFile], date_column: str | None = None) -> pa
     for name, kind in types.items():
         if kind != "string" and name not in numbers:
             _convert(parts, name, kind)
+    for part in parts:
+        for name, cells in part.frame.items() if part.files[0].layout.format == "csv" else ():
+            if cells.dtype == "category":  # it was not converted
+                part.frame[name] = cells.astype(str).where(cells.notna())
     if changed := next((part for part in parts if set(part.frame) != set(parts[0].frame)), None):
         _log.warning("%s has other columns than the files before it, so some cells are empty", changed.files[0].name)
     frame = pandas.concat([part.frame for part in parts], ignore_index=True)

@@ -1,13 +1,13 @@
 """Which editions make up a series' table, by the rule of docs/reference/tables.md."""
 
-from collections.abc import Container, Iterable
+from collections.abc import Iterable
 from typing import NamedTuple, Self
 
 from .. import answers
-from .edition_folder import edition_file_name
+from .edition_folder import NumberSet, edition_file_name
+from .repeated_nights import MARKS
 from .series import Edition
 
-_MARKS = {"add": "[adds rows]", "replace": "[replaces the table]"}
 _DAY_MS = 86_400_000
 
 
@@ -29,7 +29,7 @@ class KnownEdition(NamedTuple):
     def of(cls, edition: Edition) -> Self:
         return cls(edition.number, edition.original, edition.date, int(edition.raw.get("dated_ms", 0)), int(edition.raw["recorded_ms"]),
                    edition.name, edition_file_name(edition), edition.content,
-                   next((word for word, mark in _MARKS.items() if edition.note.endswith(mark)), ""),
+                   next((word for word, mark in MARKS.items() if edition.note.endswith(mark)), ""),
                    "stopped" if edition.is_stopped else "withdrawn" if edition.withdrawn else "")
 
 
@@ -47,7 +47,7 @@ def _with_inherited_rows(editions: Iterable[KnownEdition]) -> list[KnownEdition]
     return [edition._replace(rows=rows or stated.get(1, "")) for edition, rows in found]
 
 
-def current_editions(editions: Iterable[KnownEdition], have: Container[int],
+def current_editions(editions: Iterable[KnownEdition], have: NumberSet,
                      series: answers.Series) -> tuple[list[KnownEdition], dict[int, str]]:
     """The editions to read, in order, and why each other one that we `have` is left out."""
     held = [edition for edition in _with_inherited_rows(editions) if edition.number in have]
