@@ -1,6 +1,6 @@
 // Opens the profile of the `sanquan` program (client.toml) with its pinned nodes and its keys. Node.js only.
 import { existsSync, readFileSync, statSync } from "node:fs";
-import { dirname, join, resolve } from "node:path";
+import { basename, dirname, join, resolve } from "node:path";
 import type { Client } from "./client.js";
 import type { Chain, HashName, Suite } from "./crypto/digest.js";
 import { openKeyFile } from "./crypto/key_file.js";
@@ -19,8 +19,10 @@ export { fingerprint } from "./files/disk.js";
 export type { Fetched, FetchOptions } from "./files/fetching.js";
 export type { FollowOptions } from "./files/following.js";
 export { NodeClient } from "./files/node_client.js";
+export type { PublishOptions } from "./files/publishing.js";
 export type { BuyOptions, Purchase } from "./files/purchase.js";
 export type { RenewOptions } from "./files/renewing.js";
+export type { Rows } from "./files/repeated_nights.js";
 export type { SellOptions } from "./files/selling.js";
 export type { FolderUpdate, HeldEdition, SyncOptions } from "./files/syncing.js";
 export { pinnedFetch, type PinnedNode } from "./http/pinned_fetch.js";
@@ -127,6 +129,7 @@ export async function openProfile(path: string, organisation?: string): Promise<
   const chain = { id: chain_id, hash, ...(suite && { suite }) };
   const client = new NodeClient({
     folder: resolve(dirname(file)),
+    aliases: profile.organisations,
     chain,
     language: profile.language,
     nodes: nodes.map(({ url }) => url),
@@ -143,5 +146,7 @@ export async function openProfile(path: string, organisation?: string): Promise<
     "NO_SIGNING_KEY",
     `${folder} holds no valid key of ${id}; create one with \`sanquan key new ${id}\``,
   );
-  return client.as(id, ...signers);
+  const member = client.as(id, ...signers);
+  if (basename(file) === "client.toml") member.profileIdentity = member.identity;
+  return member;
 }

@@ -31,6 +31,7 @@ class Ledger {
   grants = ["G-1"];
   asked = [];
   served = [];
+  warnings = [];
   missing = {};
   to = join(mkdtempSync(join(scratch, "scene-")), "rain");
 
@@ -39,6 +40,7 @@ class Ledger {
     const fetch = async (url) => new Response(JSON.stringify(this.answer(new URL(url))));
     const chain = { id: "ab".repeat(32), hash: "sha256" };
     this.client = new NodeClient({ chain, nodes: ["https://a.invalid"], fetch }).as("X-A", generateKey());
+    this.client.onWarning = (message) => this.warnings.push(message);
     const { served, missing } = this;
     Download.prototype.run = async function () {
       const { edition } = this.source;
@@ -157,6 +159,23 @@ test("a follower outlasts an absent seller, and ends at other errors", async () 
   };
   await assert.rejects(following(), { code: "SELLER_KEY_WRONG" });
   assert.deepEqual([numbers(yielded), retried], [[1, 2, 3], ["SELLER_UNREACHABLE"]]);
+});
+
+test("without the program, a data package is never left out of date", async () => {
+  const ledger = new Ledger();
+  await ledger.sync();
+  const file = join(ledger.to, "datapackage.json");
+  for (const [text, change, stays] of [
+    ['{"sanquan":{}}', () => undefined, true],
+    ['{"sanquan":{}}', () => ledger.correct(2), false],
+    ['{"sanquan":{}}', () => ledger.change(3, { withdrawn_ms: "7" }), false],
+    ['{"name":"mine"}', () => ledger.correct(4), true],
+  ]) {
+    writeFileSync(file, text);
+    change();
+    await ledger.sync();
+    assert.deepEqual([existsSync(file), /was removed/.test(ledger.warnings.splice(0).join())], [stays, !stays]);
+  }
 });
 
 test("a state that is not ours is refused", async () => {

@@ -24,12 +24,13 @@ from practice import SUBSCRIBER, Practice, examples, shared_market  # noqa: E402
 from tests.vectors import ecdsa_test, ed25519_test  # noqa: E402
 
 BIN = Path(os.environ.get("SANQUAN_BIN", ROOT / "build/dev/bin")).resolve()
+PROGRAM = {"SANQUAN_PROGRAM": str(BIN / "sanquan")}
 LONG = "--long" in sys.argv
 long_only = unittest.skipUnless(LONG, "needs --long")
 
 
 def run(name, **settings):
-    env = {**os.environ, "SANQUAN_BIN": str(BIN), "SANQUAN_LONG": "1" if LONG else "", **settings}
+    env = {**os.environ, "SANQUAN_BIN": str(BIN), "SANQUAN_LONG": "1" if LONG else "", "SANQUAN_PROGRAM": "none", **settings}
     simulation = ["--require", HERE / "other_systems.cjs"] if env.get("SANQUAN_AS") else []
     subprocess.run(["node", *simulation, HERE / f"{name}.test.mjs"], env=env, check=True, timeout=900)
 
@@ -48,7 +49,7 @@ def run_examples(market, fence):
         (folder / "node_modules/@sanquan").mkdir(parents=True)
         (folder / "node_modules/@sanquan/client").symlink_to(HERE.parent)
     (folder / "readme.mjs").write_text(examples("client/typescript/README.md", fence))
-    return subprocess.check_output(["node", "readme.mjs"], cwd=folder, text=True, timeout=120)
+    return subprocess.check_output(["node", "readme.mjs"], cwd=folder, env=os.environ | PROGRAM, text=True, timeout=120)
 
 
 class Package(unittest.TestCase):
@@ -69,6 +70,7 @@ class Package(unittest.TestCase):
 
     def test_editions(self):
         run("editions")
+        run("program")
 
     def test_systems(self):
         for system in ("", "win32", "darwin"):
@@ -103,7 +105,7 @@ class Package(unittest.TestCase):
     def test_trade_of_series(self):
         market = shared_market(BIN)
         market.join(SUBSCRIBER, deposit="10,000.00:CNY")
-        run("series", SANQUAN_PROFILE=str(market.network.root), SANQUAN_PACKAGE=market.package)
+        run("series", SANQUAN_PROFILE=str(market.network.root), SANQUAN_PACKAGE=market.package, **PROGRAM)
         self.assertIn("000002-river-2026-12-28.csv", run_examples(market, "mjs"))
         run("calendar", SANQUAN_PROFILE=str(market.network.root))
 

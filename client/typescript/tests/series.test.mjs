@@ -88,6 +88,8 @@ test("the command line and the package continue each other's folder", async () =
   const { received, stopped, withdrawn } = await buyer.sync(asset, { to });
   assert.deepEqual([received, stopped, withdrawn].map(numbers), [[5], [4], [2]]);
   assert.equal(readFileSync(join(to, "000003-today.csv"), "utf8"), "3");
+  const listed = JSON.parse(readFileSync(join(to, "datapackage.json"), "utf8")).resources;
+  assert.deepEqual(listed.map((one) => one.sanquan.edition).sort(), [3, 5]);
   assert.equal((await buyer.fetch(asset, { to: beside("last.csv") })).edition, 5);
 });
 

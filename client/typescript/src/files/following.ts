@@ -1,15 +1,17 @@
 // Follows a series: one pass over its folder after another, with a renewal before the licence ends.
 import { setTimeout as pause } from "node:timers/promises";
-import { check, SanquanError, WrongContent } from "../error.js";
+import { check, SanquanError } from "../error.js";
 import { type Holding, Holdings } from "../trade/holdings.js";
 import type { Price } from "../trade/money.js";
-import { hasCode, type Session } from "../trade/session.js";
+import { hasCode } from "../trade/session.js";
 import { type Duration, durationMs } from "../trade/values.js";
+import type { AcceptanceOptions } from "./delivery_checks.js";
 import { EditionFolder } from "./edition_folder.js";
+import type { NodeSession } from "./node_session.js";
 import { renew } from "./renewing.js";
 import { FolderPass, type FolderUpdate, type HeldEdition, type SyncOptions } from "./syncing.js";
 
-export interface FollowOptions extends SyncOptions {
+export interface FollowOptions extends SyncOptions, AcceptanceOptions {
   /** Renews shortly before the licence ends, if one renewal costs at most this and the series is not overdue. */
   renewUpTo?: Price;
   /** How often it asks the ledger; every two seconds by default. */
@@ -30,6 +32,8 @@ const PASSING = [
   "FILE_CHANGED",
   "NOT_DELIVERABLE",
 ];
+// Silence pays the seller, so these must reach the caller.
+const NEED_COMPLAINT = ["WRONG_CONTENT", "NOT_AS_DESCRIBED"];
 const RENEW_BEFORE_MS_MAX = durationMs("3d");
 const RENEWAL_RETRY_MS = 60_000;
 
@@ -50,7 +54,7 @@ class Renewer {
   private mayRenew = false;
 
   constructor(
-    private readonly session: Session,
+    private readonly session: NodeSession,
     private readonly asset: string,
     private readonly options: FollowOptions,
   ) {}
@@ -71,30 +75,35 @@ class Renewer {
       await renew(this.session, this.asset, { ...download, maxPrice: renewUpTo }, holding.renews);
     } catch (error) {
       this.mayRenew = holding.running;
-      if (!holding.running || !(error instanceof SanquanError) || error instanceof WrongContent) throw error;
+      if (!holding.running || !(error instanceof SanquanError) || NEED_COMPLAINT.includes(error.code)) throw error;
       this.notBefore = Date.now() + RENEWAL_RETRY_MS;
       onRetry?.(error);
     }
   }
 }
 
-export async function* follow(session: Session, asset: string, options: FollowOptions): AsyncGenerator<HeldEdition> {
+export async function* follow(
+  session: NodeSession,
+  asset: string,
+  options: FollowOptions,
+): AsyncGenerator<HeldEdition> {
   const { signal, onUpdate, onRetry } = options;
   const everyMs = durationMs(options.every ?? "2s");
   check(everyMs > 0, "BAD_NUMBER", "`every` must be above zero");
   await session.optionalMoney(options.renewUpTo);
   const renewer = new Renewer(session, asset, options);
-  while (!signal?.aborted) {
+  for (let isPackaged = false; !signal?.aborted; ) {
     let [received, errors]: [HeldEdition[], unknown[]] = [[], []];
     try {
       await renewer.renewIfDue();
       // Another program may have used the folder during our pause.
       const pass = new FolderPass(session, await EditionFolder.open(options.to, asset), options);
-      const update = await pass.run();
+      const update = await pass.run({ isPackaged });
+      isPackaged = pass.isPackaged;
       if (Object.values(update).some((editions) => editions.length > 0)) onUpdate?.(update);
       [received, errors] = [update.received, pass.errors];
     } catch (error) {
-      errors = [error];
+      [errors, isPackaged] = [[error], false];
     }
     yield* received;
     for (const error of errors) {

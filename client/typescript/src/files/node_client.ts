@@ -4,28 +4,38 @@ import { type ApiOptions, openMeter } from "../calls/licence.js";
 import { type DescribedRoute, loadRoutes } from "../calls/routes.js";
 import { Client, type ClientOptions } from "../client.js";
 import type { Sale } from "../trade/assets.js";
-import { type EditionOptions, Editions } from "../trade/editions.js";
+import { Editions } from "../trade/editions.js";
+import type { Identity } from "../trade/ledger_client.js";
 import type { Renewal } from "../trade/renewals.js";
 import type { Edition } from "../trade/series.js";
-import { Session } from "../trade/session.js";
 import { type Id, idOf } from "../trade/values.js";
+import { warnOfMisdescribed, warnOfTerms } from "./delivery_checks.js";
 import { Destination } from "./destination.js";
 import { EditionFolder } from "./edition_folder.js";
 import { type Fetched, Fetcher, type FetchOptions } from "./fetching.js";
 import { follow, type FollowOptions } from "./following.js";
-import { publish } from "./publishing.js";
+import { NodeSession } from "./node_session.js";
+import { publish, type PublishOptions } from "./publishing.js";
 import { buy, type BuyOptions, type Purchase } from "./purchase.js";
 import { renew, type RenewOptions } from "./renewing.js";
 import { Seller, type SellOptions } from "./selling.js";
 import { type FolderUpdate, type HeldEdition, sync, type SyncOptions } from "./syncing.js";
 
+type Alias = { alias: string; id: string };
+
 export class NodeClient extends Client {
   /** The profile's folder, where `sell` notes its files for `sanquan serve`. */
   readonly folder?: string;
+  /** Set by `openProfile`: the identity that the `sanquan` program finds in that folder too. */
+  profileIdentity?: Identity;
+  /** Hears of what the command line would warn of. By default, Node.js prints it to standard error. */
+  onWarning = (message: string): void => process.emitWarning(message, "SanquanWarning");
+  private readonly aliases: Alias[];
 
-  constructor(options: ClientOptions & { folder?: string }) {
+  constructor(options: ClientOptions & { folder?: string; aliases?: Alias[] }) {
     super(options);
     this.folder = options.folder;
+    this.aliases = options.aliases ?? [];
   }
 
   /**
@@ -35,7 +45,7 @@ export class NodeClient extends Client {
    * For a series, `to` may be a folder such as "rain/", which then gets every edition that the licence includes.
    */
   buy(listing: Id, options: BuyOptions): Promise<Purchase> {
-    return buy(new Session(this), listing, options);
+    return buy(new NodeSession(this), listing, options);
   }
 
   /**
@@ -43,15 +53,18 @@ export class NodeClient extends Client {
    * A counted or paid licence spends one use. Repeating an interrupted call spends none.
    * Without `edition`, you get the file as corrected, and for a series' code the newest edition that you may have.
    */
-  fetch(what: Id, options: FetchOptions): Promise<Fetched> {
-    return Destination.use(this.chain, options, (destination) =>
-      new Fetcher(new Session(this), destination, options).fetch(idOf(what)),
+  async fetch(what: Id, options: FetchOptions): Promise<Fetched> {
+    const session = new NodeSession(this);
+    const fetched = await Destination.use(this.chain, options, (destination) =>
+      new Fetcher(session, destination, options).fetch(idOf(what)),
     );
+    if (await session.hasEditions()) await warnOfMisdescribed(session, fetched.asset, [fetched.file]);
+    return fetched;
   }
 
   /** Brings the folder `to` up to date with the editions that your licences include. */
   async sync(asset: string, options: SyncOptions): Promise<FolderUpdate> {
-    const session = new Session(this);
+    const session = new NodeSession(this);
     await new Editions(session).series(asset);
     return sync(session, await EditionFolder.open(options.to, asset), options);
   }
@@ -61,7 +74,7 @@ export class NodeClient extends Client {
    * It outlasts absent nodes and sellers, and throws when the licence has ended.
    */
   async *follow(asset: string, options: FollowOptions): AsyncGenerator<HeldEdition> {
-    const session = new Session(this);
+    const session = new NodeSession(this);
     await new Editions(session).series(asset);
     yield* follow(session, asset, options);
   }
@@ -71,15 +84,16 @@ export class NodeClient extends Client {
    * A repeat returns the same renewal until that one has begun to count. To pay further ahead, pass a new `reference`.
    */
   renew(asset: string, options: RenewOptions = {}): Promise<Renewal> {
-    return renew(new Session(this), asset, options);
+    return renew(new NodeSession(this), asset, options);
   }
 
   /**
-   * Publishes the next edition of a series, or a correction, and keeps a copy for `sanquan serve`.
+   * Publishes the next edition of a series, or a correction, after your host or `sanquan serve` has got its copy.
+   * The `sanquan` program inspects the file, if it is installed.
    * A day in the file's name is the default `date`. A repeat returns the first edition.
    */
-  publish(asset: string, file: string, options: EditionOptions = {}): Promise<Edition> {
-    return publish(new Session(this), { asset, file, profileFolder: this.folder }, options);
+  publish(asset: string, file: string, options: PublishOptions = {}): Promise<Edition> {
+    return publish(new NodeSession(this), { asset, file, profileFolder: this.folder }, options);
   }
 
   /**
@@ -88,14 +102,15 @@ export class NodeClient extends Client {
    * A meter draws on one package, the oldest that has calls left.
    */
   async api(listing: Id, options: ApiOptions = {}): Promise<Api> {
-    const session = new Session(this);
+    const session = new NodeSession(this);
     const found = await this.listings.get(listing);
+    warnOfTerms(session, found);
     return new Api(session, await openMeter(session, found, options), found);
   }
 
   /** The routes of a listing of calls, with the parameters and examples that its seller publishes. This costs nothing. */
   async routes(listing: Id): Promise<DescribedRoute[]> {
-    return loadRoutes(new Session(this), await this.listings.get(listing));
+    return loadRoutes(new NodeSession(this), await this.listings.get(listing));
   }
 
   /**
@@ -103,7 +118,8 @@ export class NodeClient extends Client {
    * The answer's `next` says who must act. Repeat the call to continue.
    */
   async sell(file: string, options: SellOptions): Promise<Sale> {
-    const session = new Session(this);
-    return new Seller(session, options, await session.money(options.price)).sell(file, this.folder);
+    const session = new NodeSession(this);
+    const host = this.aliases.find(({ alias }) => alias === options.host)?.id ?? options.host;
+    return new Seller(session, { ...options, host }, await session.money(options.price)).sell(file, this.folder);
   }
 }

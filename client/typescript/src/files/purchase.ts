@@ -10,13 +10,15 @@ import { settlingOperations } from "../trade/purchase_operations.js";
 import { checkQuote } from "../trade/quotes.js";
 import { hasCode, type Session } from "../trade/session.js";
 import { type Id, idOf, segment } from "../trade/values.js";
+import { type AcceptanceOptions, checkDelivery, warnOfTerms } from "./delivery_checks.js";
 import { Destination, type DownloadOptions } from "./destination.js";
 import { replaceFile } from "./disk.js";
 import { EditionFolder, namesFolder } from "./edition_folder.js";
+import type { NodeSession } from "./node_session.js";
 import { Download, PinnedRequests } from "./service.js";
 import { type HeldEdition, sync } from "./syncing.js";
 
-export interface BuyOptions extends OrderOptions, DownloadOptions {
+export interface BuyOptions extends OrderOptions, DownloadOptions, AcceptanceOptions {
   /** Stops before accepting, which would end your right to complain. */
   inspect?: boolean;
 }
@@ -63,7 +65,7 @@ export async function probeListing(session: Session, listing: Listing, destinati
 
 /** Pays only if the file can arrive. The reference is empty for an order that the caller named. */
 async function place(
-  session: Session,
+  session: NodeSession,
   listing: Id,
   options: OrderOptions,
   destination?: Destination,
@@ -76,6 +78,7 @@ async function place(
   await checkQuote(session, quote, options.maxPrice);
   check(!quote.listing.calls, "ACCESS_CALLS_ONLY", `${quote.listing.id} sells calls and no file; use \`client.api\``);
   await probeListing(session, quote.listing, destination);
+  warnOfTerms(session, quote.listing);
   const placed = await orders.get(await placeOrder(session, quote, { ...options, reference }));
   // Another of our programs may have used the reference meanwhile.
   return { placed: placed.listing === quote.listing.id ? placed : await orders.create(listing, options), reference };
@@ -190,13 +193,20 @@ async function withVoucher(session: Session, purchase: Purchase, voucher: string
 }
 
 /** Receives, accepts and settles an order. */
-export async function takeDelivery(session: Session, destination: Destination, placed: Order): Promise<Purchase> {
-  return settled(session, await receive(session, destination, placed));
+export async function takeDelivery(
+  session: NodeSession,
+  destination: Destination,
+  placed: Order,
+  options: AcceptanceOptions = {},
+): Promise<Purchase> {
+  const purchase = await receive(session, destination, placed);
+  await checkDelivery(session, purchase, options);
+  return settled(session, purchase);
 }
 
 /** Receives an order's edition into its folder. It is not noted there, so the next pass reports it among the new ones. */
 export async function takeIntoFolder(
-  session: Session,
+  session: NodeSession,
   folder: EditionFolder,
   placed: Order,
   options: Partial<BuyOptions>,
@@ -208,6 +218,7 @@ export async function takeIntoFolder(
     placed.status === "SETTLED"
       ? { order: placed, file: to, content: edition.content }
       : await Destination.use(session.client.chain, { ...options, to }, (one) => receive(session, one, placed));
+  await checkDelivery(session, { ...purchase, folder: folder.path }, options);
   if (options.inspect) return purchase;
   return withVoucher(session, await settled(session, purchase), await folder.voucherFile(placed.id));
 }
@@ -222,7 +233,9 @@ async function seriesSold(session: Session, listing: Id): Promise<string | undef
   return (await sellsEditions(session, offer)) ? offer.asset : undefined;
 }
 
-export async function buy(session: Session, listing: Id, options: BuyOptions): Promise<Purchase> {
+export async function buy(session: NodeSession, listing: Id, options: BuyOptions): Promise<Purchase> {
+  // A wrong SANQUAN_PROGRAM must show before anything is paid.
+  session.program();
   const series = options.to && namesFolder(options.to) && (await seriesSold(session, listing));
   if (series) {
     const folder = await EditionFolder.open(options.to, series);
@@ -238,6 +251,7 @@ export async function buy(session: Session, listing: Id, options: BuyOptions): P
     const purchase = placed.raw.sealed
       ? await receiveSealed(session, destination, placed, reference)
       : await receive(session, destination, placed);
+    await checkDelivery(session, purchase, options);
     if (options.inspect) return purchase;
     return withVoucher(session, await settled(session, purchase), voucherFile(session, destination, placed));
   });

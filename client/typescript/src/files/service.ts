@@ -12,6 +12,10 @@ import type { Destination } from "./destination.js";
 
 export type { Source };
 
+export function loadService(session: Session, organisation: string): Promise<api.ServiceAnswer> {
+  return session.get(`/v1/services/${segment(organisation)}`);
+}
+
 /** The connections to one seller's service. They stay open for a few seconds. */
 export class Service {
   private readonly nodes: Nodes;
@@ -21,21 +25,26 @@ export class Service {
     readonly address: string,
     readonly pin: string,
   ) {
+    check(/^[\w.:[\]-]+:\d{1,5}$/.test(address), "BAD_ANSWER", "the seller's address is not HOST:PORT");
     const url = `https://${address}`;
     this.nodes = new Nodes([url], pinnedFetch([{ url, pin, isSeller: true }]));
   }
 
   static async find(session: Session, seller: string): Promise<Service> {
-    const path = `/v1/services/${segment(seller)}`;
-    const { service } = await session.get<api.ServiceAnswer>(path);
+    const { service } = await loadService(session, seller);
     // SECURITY: without a pin, TLS would trust the system's certificate authorities.
     check(
       service?.tls_key,
       "NO_SERVICE",
       `${seller} has published no delivery service; ask it to run \`sanquan serve\``,
     );
-    check(/^[\w.:[\]-]+:\d{1,5}$/.test(service.address), "BAD_ANSWER", "the seller's address is not HOST:PORT");
     return new Service(seller, service.address, service.tls_key);
+  }
+
+  static async findHost(session: Session, host: string): Promise<Service> {
+    const service = (await loadService(session, host)).hosting?.service;
+    check(service?.tls_key, "NOT_A_HOST", `${host} does not deliver for others; ask your exchange who does`);
+    return new Service(host, service.address, service.tls_key);
   }
 
   async *ask(call: Call): AsyncGenerator<Uint8Array> {

@@ -4,11 +4,13 @@ import { editionPage, Editions } from "../trade/editions.js";
 import { runningLicences } from "../trade/holdings.js";
 import type { Price } from "../trade/money.js";
 import { type Edition, readEdition } from "../trade/series.js";
-import type { Session } from "../trade/session.js";
 import { AccessFinder, checkAccess } from "./access.js";
+import { announceChange, updatePackage } from "./data_package.js";
+import { warnOfMisdescribed } from "./delivery_checks.js";
 import { Destination, type DownloadOptions } from "./destination.js";
 import type { EditionFolder } from "./edition_folder.js";
 import { Fetcher } from "./fetching.js";
+import type { NodeSession } from "./node_session.js";
 
 /** `to` is a folder. Run only one pass over it at a time, because Node.js cannot lock files. */
 export interface SyncOptions extends DownloadOptions {
@@ -43,13 +45,15 @@ const DISPUTED = "SUBSCRIPTION_DISPUTED";
 export class FolderPass {
   /** What kept an included edition away. The next pass asks for it again. */
   readonly errors: SanquanError[] = [];
+  /** Whether datapackage.json needs no further run of the program. */
+  isPackaged = false;
   private grants: string[] = [];
   private readonly seen = new Map<number, Edition>();
   private readonly received: Edition[] = [];
   private readonly editions: Editions;
 
   constructor(
-    private readonly session: Session,
+    private readonly session: NodeSession,
     private readonly folder: EditionFolder,
     private readonly options: SyncOptions,
   ) {
@@ -60,9 +64,25 @@ export class FolderPass {
     return this.folder.state.asset;
   }
 
-  async run(): Promise<FolderUpdate> {
+  /** A follower hands on `isPackaged`, so that a pass without news starts no program. */
+  async run({ isPackaged = false } = {}): Promise<FolderUpdate> {
+    this.isPackaged = isPackaged;
+    const update = await this.takeAll();
+    const files = update.received.map(({ file }) => file);
+    await warnOfMisdescribed(this.session, this.asset, files);
+    this.isPackaged ||= await updatePackage(this.session, this.folder);
+    return update;
+  }
+
+  private beforeChange(): Promise<void> {
+    this.isPackaged = false;
+    return announceChange(this.session, this.folder);
+  }
+
+  private async takeAll(): Promise<FolderUpdate> {
     await this.findLicences();
     const revisions = await this.list();
+    if (revisions !== this.folder.state.revisions) await this.beforeChange();
     try {
       for (const edition of [...this.seen.values()].sort((a, b) => a.number - b.number)) await this.take(edition);
     } catch (error) {
@@ -142,6 +162,7 @@ export class FolderPass {
       this.errors.push(error);
       return;
     }
+    await this.beforeChange();
     folder.have.add(number);
     folder.retry.delete(number);
     this.received.push(edition);
@@ -171,7 +192,7 @@ export class FolderPass {
 }
 
 /** Takes every edition that it can, and then throws the first error. */
-export async function sync(session: Session, folder: EditionFolder, options: SyncOptions): Promise<FolderUpdate> {
+export async function sync(session: NodeSession, folder: EditionFolder, options: SyncOptions): Promise<FolderUpdate> {
   const pass = new FolderPass(session, folder, options);
   const update = await pass.run();
   if (pass.errors.length > 0) throw pass.errors[0];

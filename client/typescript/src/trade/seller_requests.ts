@@ -157,7 +157,7 @@ export class SellerRequests {
     await answer.return?.();
   }
 
-  private async patiently<T>(ask: () => Promise<T>): Promise<T> {
+  protected async patiently<T>(ask: () => Promise<T>): Promise<T> {
     this.deadline = this.nextDeadline();
     for (let failures = 0, clockRounds = 0; ; ) {
       try {
@@ -181,7 +181,7 @@ export class SellerRequests {
     return Date.now() + (this.link.patienceMs ?? PATIENCE_MS);
   }
 
-  private request(target: string): SellerRequest {
+  protected request(target: string): SellerRequest {
     const { language, signal } = this.link;
     return { target, headers: { "Accept-Language": language }, signal, onHead: () => undefined };
   }
@@ -194,7 +194,7 @@ export class SellerRequests {
     return order || grant || isOwner ? this.signed(request, range) : request;
   }
 
-  private async signed(request: SellerRequest, range = ""): Promise<SellerRequest> {
+  protected async signed(request: SellerRequest, range = ""): Promise<SellerRequest> {
     const [{ chain, signer }, { seller }, { target }] = [this.link, this.source, request];
     const timeMs = Date.now() + this.clockOffsetMs;
     if (signer)
