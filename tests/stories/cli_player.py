@@ -2,9 +2,14 @@
 
 import json
 import os
+import re
 import subprocess
 import sys
 from pathlib import Path
+from typing import Any
+
+OPTIONS = ("as", "title", "sector", "price", "term", "updates", "history", "plan", "date", "vat", "host", "promise_columns", "replaces",
+           "rows", "new_columns", "max_price", "accept_anyway")
 
 
 def words_for(wish):
@@ -20,7 +25,23 @@ def words_for(wish):
             return (wish["order"],)
 
 
+def ask_as_text(environment: dict[str, str], wish: dict[str, Any]) -> dict[str, object]:
+    """Some warnings stand only in the terms that a person reads."""
+    job, asset, listing = wish["job"], wish.get("asset"), wish.get("listing")
+    words = {"sell": ["sell", wish.get("file")], "publish": ["publish", asset, wish.get("file")], "renew": ["renew", asset],
+             "buy": ["buy", listing, "-o", wish.get("out")], "sync": ["fetch", asset, "-o", wish.get("out")],
+             "add_plan": ["sell", "--asset", asset]}.get(job, ["sell", "--asset", asset, "--plan", "month"])
+    words += [f"--{name.replace('_', '-')}" + ("" if wish[name] is True else f"={wish[name]}") for name in OPTIONS if wish.get(name)]
+    words += [f"--not-personal={column}={reason}" for column, reason in wish.get("not_personal", {}).items()]
+    done = subprocess.run([Path(environment["SANQUAN_BIN"]) / "sanquan", *map(str, words)], env=environment, stdin=subprocess.DEVNULL,
+                          stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True, check=False, timeout=90)
+    codes = re.findall(r"\b[A-Z]+(?:_[A-Z]+)+\b", done.stdout) if done.returncode else ["OK"]
+    return {"code": codes[-1] if codes else "", "text": done.stdout, "warnings": done.stdout.splitlines()}
+
+
 def ask(environment, wish, *options):
+    if wish.get("as_text"):
+        return ask_as_text(environment, wish)
     programs = Path(environment["SANQUAN_BIN"])
     command = [programs / "sanquan", "--json", wish["job"], *words_for(wish), "--as", environment["SANQUAN_MEMBER"], *options]
     for option, value in (("--max-price", wish["max_price"]), ("--reference", wish["anew"]), ("--money", wish.get("money"))):

@@ -54,19 +54,10 @@ def make_ware(trade, story, sale):
     return Ware(sale["asset"], [sale["listing"], *second], data_of(story))
 
 
-class Market:
-    def __init__(self, trade, stories, api_port):
+class Auditor:
+    def __init__(self, trade):
         self.trade = trade
-        sales = sell_all(trade, stories, api_port)
-        self.wares = {story.name: make_ware(trade, story, sales[story.name]) for story in stories}
-        self.line = SellerLine(trade.network.directory / "line", trade.serve().address)
         self._auditor = Keys(trade.network).context(AUDITOR)
-        self._submitting = threading.Lock()
-
-    def publish_line(self):
-        """From now on, buyers reach the seller through the line, which carries files but no calls."""
-        self.trade.run(SELLER, "org", "publish-service", "--address", self.line.address, "--tls-key", self.line.pin)
-        return self.line
 
     def get(self, path):
         address = self.trade.network.validators[0].address("client")
@@ -76,6 +67,20 @@ class Market:
             body = json.load(answer)
         expect(f"the node answers {path}: {body}", answer.status == 200)
         return body
+
+
+class Market(Auditor):
+    def __init__(self, trade, stories, api_port):
+        super().__init__(trade)
+        sales = sell_all(trade, stories, api_port)
+        self.wares = {story.name: make_ware(trade, story, sales[story.name]) for story in stories}
+        self.line = SellerLine(trade.network.directory / "line", trade.serve().address)
+        self._submitting = threading.Lock()
+
+    def publish_line(self):
+        """From now on, buyers reach the seller through the line, which carries files but no calls."""
+        self.trade.run(SELLER, "org", "publish-service", "--address", self.line.address, "--tls-key", self.line.pin)
+        return self.line
 
     def balance(self, party):
         return int(self.get(f"/v1/balances/{party}")["balances"].get("CNY", 0))

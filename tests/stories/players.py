@@ -26,7 +26,7 @@ class Player:
         self.name, self.alias = name, alias
         self.id, self.home = trade.id_of(self.alias), trade.home(self.alias)
         self.environment = {**os.environ, "SANQUAN_BIN": str(trade.network.bin_dir), "SANQUAN_PROFILE": str(self.home),
-                            "SANQUAN_MEMBER": self.alias, "SANQUAN_MEMBER_ID": self.id}
+                            "SANQUAN_MEMBER": self.alias, "SANQUAN_MEMBER_ID": self.id, "SANQUAN_PROGRAM": str(trade.program)}
 
     def __enter__(self):
         self._process = subprocess.Popen(COMMANDS[self.name], env=self.environment, stdin=subprocess.PIPE, stdout=subprocess.PIPE,
