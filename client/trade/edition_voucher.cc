@@ -15,6 +15,14 @@ constexpr std::string_view kEditionVoucherStart = "\x08\x03";
 
 }  // namespace
 
+// Every voucher begins with its format, as field 1.
+unsigned newer_voucher_format(ByteView file) {
+    const unsigned format = file.size() > 2 && file[0] == kEditionVoucherStart[0]
+                                ? static_cast<unsigned char>(file[1])
+                                : 0U;
+    return format > kEditionVoucherFormat && format < 0x80U ? format : 0;
+}
+
 bool is_edition_voucher(ByteView file) { return file.starts_with(kEditionVoucherStart); }
 
 Bytes make_edition_voucher(ByteView trade_voucher, ByteView record_voucher) {

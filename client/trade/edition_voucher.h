@@ -14,6 +14,9 @@ struct VerifiedEdition {
     VerifiedFact basis;  // the part that was certified later, whose assumptions cover both
 };
 
+// The format of a voucher that a later release made; otherwise 0.
+unsigned newer_voucher_format(ByteView file);
+
 bool is_edition_voucher(ByteView file);
 Bytes make_edition_voucher(ByteView trade_voucher, ByteView record_voucher);
 

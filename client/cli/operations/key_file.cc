@@ -18,25 +18,29 @@ constexpr std::size_t kPublicKeyFileBytesMax = 64U << 10U;
 Result<boost::json::object> parse_key_entry(const std::string& text, const Chain& chain,
                                             const std::string& organisation) {
     const auto value = parse_strict_json(text);
-    if (!value || !value->is_object() || !value->get_object().contains("registration")) {
+    const auto entry = value && value->is_object() ? value->get_object() : boost::json::object();
+    // The Java example prints only the registration, whose proof of possession names the organisation.
+    const bool is_bare = !entry.contains("registration");
+    if (is_bare && !entry.contains("possession")) {
         return fail(Code::kBadRequest,
                     text.find("PRIVATE KEY") == std::string::npos
                         ? "this is not a public key file"
                         : "this is a private key, which must stay with its owner");
     }
-    const auto& entry = value->get_object();
-    if (const auto owner = member_text(entry, "organisation"); owner != organisation) {
+    const auto& stated = is_bare ? entry : member_object(entry, "registration");
+    if (const auto owner = member_text(entry, "organisation"); !is_bare && owner != organisation) {
         return fail(Code::kBadRequest, "the key was made for '" + owner + "'");
     }
     wire::KeyRegistration registration;
-    SANQUAN_TRY(from_json(member_object(entry, "registration"), registration));
+    SANQUAN_TRY(from_json(stated, registration));
     SANQUAN_TRY_ASSIGN(const auto key, from_wire(registration.key()));
     // SECURITY: people compare key_id with the member, so it must be the id of the key that is registered.
-    if (member_text(entry, "key_id") != key.id().hex() ||
+    if ((!is_bare && member_text(entry, "key_id") != key.id().hex()) ||
         !verify(key, possession_message(chain, organisation, key), registration.possession())) {
-        return fail(Code::kPossessionInvalid, "the file was altered, or made for another ledger");
+        return fail(Code::kPossessionInvalid,
+                    "the file was altered, or made for another ledger or organisation");
     }
-    return member_object(entry, "registration");
+    return stated;
 }
 
 // One document in any layout, or one a line.

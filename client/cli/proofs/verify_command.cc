@@ -329,6 +329,14 @@ tl::unexpected<Error> refuse_file(const Context& context, const Trusted& trusted
                                   const std::string& file, const Bytes& content,
                                   const Error& error) {
     const std::string head = plain_name(file) + ": ";
+    if (const unsigned format = trade::newer_voucher_format(content); format != 0) {
+        return fail(
+            Code::kUnsupported,
+            head + context.say("its format {0} is newer than this program, so nothing was "
+                               "verified; upgrade sanquan",
+                               "该凭证采用较新的第 {0} 版格式，本程序无法验证；请升级 sanquan",
+                               format));
+    }
     if (error.code == Code::kGenesisInvalid) {
         return fail(
             Code::kWrongChain,
