@@ -17,6 +17,8 @@ EXCEPTIONS = {
     "client/seller/calls/success_mark.cc": "reads the seller's own service, by the member that the seller names",
     "client/seller/s3_credentials.cc": "reads a store's file",
     "client/seller/served_files.cc": "reads TOML",
+    "client/trade/buy/data_package.cc": "reads the package and the cache that it wrote",
+    "client/trade/buy/package_resource.cc": "reads Table Schemas, only to describe a file",
     "client/trade/sell/api_sale.cc": "reads the local note of a sale",
     "client/trade/sell/example_answer.cc": "reads the seller's own service, only to warn",
     "client/trade/sell/openapi_document.cc": "reads the seller's own OpenAPI file",

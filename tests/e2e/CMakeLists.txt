@@ -36,7 +36,7 @@ sanquan_cases(thorough 1
   altered_state approve approve_every_proposal approve_extensions
   approve_faults approve_many bad_config bad_directory bad_keys
   bank_days bank_kills bank_mends batch_quotas bench bench_many_parties books_routes bought_once buy_choices buy_round_trips call_limits calls_stopped
-  inspect_unread_bytes provided_files records_read
+  inspect_unread_bytes json_output provided_files records_read table_folder
   case_file cheating_seller clock_majority corrected_file cover_sheet early_transaction employee_powers employees_trade guarantees
   host_for_sellers http_standards key_used_twice killed_calls late_address late_audit licence_kinds lying_seller market_year
   member_keeps_its_key member_mirror mirror_limits mirror_upgrade missing_protections node_down notation notices old_vote_key

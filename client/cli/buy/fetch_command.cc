@@ -2,6 +2,7 @@
 #include <cstdint>
 #include <memory>
 #include <string>
+#include <vector>
 
 #include "client/cli/buy/commands.h"
 #include "client/cli/buy/description_text.h"
@@ -25,7 +26,8 @@ namespace {
 struct FetchFlags : FileFlags, trade::FollowOptions {
     std::string pay_text;
     std::string renew_text;
-    std::string checked_file;
+    std::vector<std::string> checked_files;
+    bool is_package_only = false;
 };
 
 std::string unaccepted_advice(Context& context, const FetchFlags& flags,
@@ -76,6 +78,25 @@ Status fetch_folder(Context& context, const FetchFlags& flags, trade::Buyer& buy
     boost::json::object result;
     result["folder"] = flags.out.string();
     const std::string text = dialogue.conclude(flags.out, result);
+    show(context, result, text);
+    return {};
+}
+
+Status describe_fetched_folder(Context& context, const FetchFlags& flags, trade::Buyer& buyer) {
+    if (std::error_code ignored; !std::filesystem::is_directory(flags.out, ignored)) {
+        return fail(Code::kBadRequest,
+                    context.say("--package-only needs a folder of editions; give it with -o",
+                                "使用 --package-only 时，请用 -o 指定存放版次的目录"));
+    }
+    SANQUAN_TRY_ASSIGN(const auto asset, trade::find_series(buyer, flags));
+    SANQUAN_TRY_ASSIGN(const auto folder, trade::EditionFolder::open(buyer, flags.out, asset));
+    SANQUAN_TRY_ASSIGN(const auto series, trade::load_series_head(buyer, asset));
+    SANQUAN_TRY_ASSIGN(const auto package,
+                       trade::update_data_package(buyer, asset, series, *folder));
+    warn_of_package(context, package);
+    boost::json::object result;
+    result["folder"] = flags.out.string();
+    const std::string text = tell_of_package(context, package, result);
     show(context, result, text);
     return {};
 }
@@ -135,9 +156,12 @@ bool was_never_offered(trade::Buyer& buyer, const std::string& asset) {
 }
 
 Status run_fetch(Context& context, FetchFlags& flags, trade::Buyer& buyer) {
-    if (!flags.checked_file.empty()) {
+    if (flags.is_package_only) {
+        return describe_fetched_folder(context, flags, buyer);
+    }
+    if (!flags.checked_files.empty()) {
         SANQUAN_TRY_ASSIGN(const auto asset, trade::find_asset_of(buyer, flags.what));
-        return check_downloaded_file(context, buyer, asset, flags.checked_file);
+        return check_downloaded_files(context, buyer, asset, flags.checked_files);
     }
     SANQUAN_TRY_ASSIGN(flags.max_price, parse_money_flag(context, flags.max_price_text));
     SANQUAN_TRY_ASSIGN(flags.pay, parse_money_flag(context, flags.pay_text));
@@ -195,11 +219,11 @@ void add_fetch(Subcommand& app, Context& context) {
     command->add_note(
         "Open data needs no key and no --as. Without -o, the file keeps its registered name.\n"
         "A counted or paid licence spends one use per download, and none for resuming.\n"
-        "A folder gets every edition that your licence includes. Its top level holds the files to "
-        "use.\n\n",
+        "A folder gets every edition that your licence includes. Its datapackage.json lists the "
+        "current files.\n\n",
         "无条件开放的数据无需密钥和 --as。省略 -o 时，按登记的文件名保存。\n"
         "计次或按次付费的许可，每次下载消耗一次使用次数，续传不消耗。\n指定目录时，下载许可包含的全"
-        "部版次；目录顶层即为当前应使用的文件。\n\n");
+        "部版次；其中的 datapackage.json 列出当前应使用的文件。\n\n");
     command->add_options(
         {{"what", &flags->what, "Asset code, or the id of your order, grant or listing",
           "资产编码，或本方的订单、授权、挂牌编号", mandatory()}});
@@ -208,8 +232,11 @@ void add_fetch(Subcommand& app, Context& context) {
     command->get_option("--as")->required(false);
     command->get_option("--out")->required(false);
     command->add_options({
-        {"--check", &flags->checked_file, "Only check that this file is a registered edition",
-         "不下载，只核对该文件是否为登记的版次", not_with("--out")},
+        {"--check", &flags->checked_files,
+         "Only check that this file is a registered edition, and as described; may be repeated",
+         "不下载，只核对该文件是否为登记的版次、是否与描述相符；可多次指定", one_value_each()},
+        {"--package-only", &flags->is_package_only, "Only update the folder's datapackage.json",
+         "不下载，只更新目录中的 datapackage.json"},
         {"--edition", &flags->edition, "This edition (default: the newest that you may have)",
          "指定版次（默认为本方可获得的最新版次）", from_to(1U, UINT32_MAX - 1)},
         {"--follow", &flags->follows, "Keep running, and fetch each edition as it appears",
@@ -228,6 +255,11 @@ void add_fetch(Subcommand& app, Context& context) {
         {"--spatial", &flags->spatial, "Where the data is used, if the licence limits that",
          "使用地区（许可对此有限制时填写）"},
     });
+    command->get_option("--check")->excludes("--out");
+    command->get_option("--package-only")
+        ->excludes("--follow")
+        ->excludes("--renew-up-to")
+        ->excludes("--edition");
     on_call(command, context, [&context, flags] {
         return run_as_buyer(context, *flags,
                             [&](trade::Buyer& buyer) { return run_fetch(context, *flags, buyer); });

@@ -4,6 +4,7 @@
 #include <fstream>
 #include <iomanip>
 
+#include "client/cli/buy/description_text.h"
 #include "client/support/directory.h"
 #include "client/support/file_digest.h"
 #include "client/support/visible.h"
@@ -26,16 +27,16 @@ std::string edition_standing_text(const Context& context, const trade::Edition& 
                              "该版次目前无法下载：{0}\n", text(edition.state));
 }
 
-}  // namespace
-
 Status check_downloaded_file(Context& context, trade::Buyer& buyer, const std::string& asset,
-                             const std::string& file) {
+                             const std::string& file, trade::PromiseCheck& promises,
+                             trade::EditionSearch& search) {
     std::string salt;
     std::ifstream(file + ".salt") >> std::setw(2 * kDigestBytes) >> salt;
     SANQUAN_TRY_ASSIGN(const std::string digest,
                        load_file_digest(context, file, from_hex(salt).value_or(Bytes())));
-    SANQUAN_TRY_ASSIGN(const auto edition,
-                       trade::find_edition_with(buyer, asset, from_hex(digest).value_or(Bytes())));
+    SANQUAN_TRY_ASSIGN(
+        const auto edition,
+        trade::find_edition_with(buyer, asset, from_hex(digest).value_or(Bytes()), search));
     if (!edition) {
         return fail(Code::kWrongContent,
                     context.say("{0} is no edition of this dataset. Saving it from a spreadsheet "
@@ -51,18 +52,31 @@ Status check_downloaded_file(Context& context, trade::Buyer& buyer, const std::s
             ? ""
             : context.say(", from {0}", "，由 {0} 提供",
                           context.directory().organisation(record.publisher()));
-    show(context,
-         {{"asset", asset},
-          {"file", file},
-          {"content", digest},
-          {"edition", record.number()},
-          {"state", text(edition->state)},
-          {"replaced_by", record.replaced_by()},
-          {"withdrawn", record.withdrawn_ms() != 0}},
+    boost::json::object result{{"asset", asset},
+                               {"file", file},
+                               {"content", digest},
+                               {"edition", record.number()},
+                               {"state", text(edition->state)},
+                               {"replaced_by", record.replaced_by()},
+                               {"withdrawn", record.withdrawn_ms() != 0}};
+    tell_of_fetched_edition(context, buyer, promises, *edition, file, result);
+    show(context, result,
          context.say("{0} is the registered file: edition {1}{2}.\n",
                      "{0} 与登记的文件一致：第 {1} 版{2}。\n", visible(file), record.number(),
                      publisher) +
              edition_standing_text(context, *edition));
+    return {};
+}
+
+}  // namespace
+
+Status check_downloaded_files(Context& context, trade::Buyer& buyer, const std::string& asset,
+                              const std::vector<std::string>& files) {
+    trade::PromiseCheck promises(buyer);
+    trade::EditionSearch search;
+    for (const std::string& file : files) {
+        SANQUAN_TRY(check_downloaded_file(context, buyer, asset, file, promises, search));
+    }
     return {};
 }
 

@@ -55,6 +55,40 @@ std::pair<const char*, std::string> edition_event_words(const Context& context,
 
 }  // namespace
 
+void warn_of_package(const Context& context, const trade::PackageReport& package) {
+    if (package.is_foreign) {
+        context.warn(context.say(
+            "{0} is your own file or is damaged, so it was not updated. Move it away to get the "
+            "list of current files.",
+            "{0} 是本方自有的文件或已损坏，因此未予更新。将其移走后即可生成当前文件的清单。",
+            visible(package.file.string())));
+    }
+    for (const auto& [number, reason] : package.newly_left_out) {
+        if (reason == "repeated") {
+            context.warn(context.say(
+                "datapackage.json leaves out edition {0}, because a later edition has the same "
+                "date and name.",
+                "此后另有日期和文件名均相同的版次，因此 datapackage.json 未列入第 {0} 版。",
+                number));
+        } else if (reason == "withdrawn") {
+            context.warn(
+                context.say("datapackage.json leaves out edition {0}, which was withdrawn.",
+                            "第 {0} 版已撤回，未列入 datapackage.json。", number));
+        }
+    }
+}
+
+std::string tell_of_package(const Context& context, const trade::PackageReport& package,
+                            boost::json::object& result) {
+    if (package.is_foreign || package.file.empty()) {
+        return {};
+    }
+    result["package"] = package.file.string();
+    return context.say("Current files, as listed in {0}: {1}.\n",
+                       "当前应使用的文件共 {1} 个，清单见 {0}。\n", visible(package.file.string()),
+                       package.listed);
+}
+
 Status FolderDialogue::confirm_use(const wire::RecordUse& use) {
     tell(context_, context_.say("This download spends one use of licence {0} ({1}).",
                                 "本次下载消耗许可 {0} 的一次使用次数（{1}）。",
@@ -139,6 +173,9 @@ void FolderDialogue::on_trouble(const Error& error) {
 }
 
 void FolderDialogue::on_pass(const trade::FolderReport& report) {
+    if (!report.package.is_foreign || !last_.package.is_foreign) {
+        warn_of_package(context_, report.package);
+    }
     last_ = report;
     promises_ = trade::PromiseCheck(buyer_);
     if (report.is_paused) {
@@ -178,6 +215,7 @@ std::string FolderDialogue::conclude(const std::filesystem::path& folder,
     return context_.say("Editions in {0}: {1}, of which {2} new.\n",
                         "{0} 中共有 {1} 个版次，本次新增 {2} 个。\n", visible(folder.string()),
                         last_.held, last_.received) +
+           tell_of_package(context_, last_.package, result) +
            (is_licensed ? holding_sentence(context_, last_.holding) : "");
 }
 

@@ -56,4 +56,10 @@ Result<std::string> fill_folder(Context& context, trade::Buyer& buyer, const Pur
 std::string following_advice(const Context& context, const BuyerFlags& flags,
                              const std::string& asset, const std::filesystem::path& folder);
 
+// Says what a reader of the package would not expect.
+void warn_of_package(const Context& context, const trade::PackageReport& package);
+// Adds its path to `result`, and returns a line about it.
+std::string tell_of_package(const Context& context, const trade::PackageReport& package,
+                            boost::json::object& result);
+
 }  // namespace sanquan::cli::buy

@@ -7,6 +7,7 @@
 #include "client/support/repeated_command.h"
 #include "client/support/shell_word.h"
 #include "client/support/visible.h"
+#include "client/trade/edition_rows.h"
 #include "client/trade/sell/grant_plan.h"
 #include "client/trade/sell/listing_plan.h"
 #include "client/trade/sell/series_sale.h"
@@ -151,6 +152,13 @@ void add_series_lines(const Context& context, const trade::Sale& sale, PreviewLi
                                        visible(sale.options.first_name.text),
                                        visible(sale.options.first_size.text),
                                        visible(sale.options.first_date.text)));
+        if (sale.options.rows.is_set) {
+            lines.emplace_back(
+                context.say("each edition", "各版次"),
+                trade::parse_rows_word(sale.options.rows.text) == trade::EditionRows::kReplace
+                    ? context.say("replaces the table (--rows)", "全量数据（--rows）")
+                    : context.say("adds rows (--rows)", "增量数据（--rows）"));
+        }
     }
 }
 

@@ -1,5 +1,6 @@
 #include "client/cli/sell/publish_command.h"
 
+#include <algorithm>
 #include <boost/json/object.hpp>
 #include <cstdint>
 #include <iostream>
@@ -181,8 +182,9 @@ std::string repeat_text(const Context& context, const PublishFlags& flags,
         said += context.say("If the same bytes are the data of another day, give its --date.\n",
                             "如相同内容确为另一天的数据，请用 --date 指定日期。\n");
     }
-    if (const std::uint64_t last = done.series.editions();
-        !done.series.live() && last > done.edition.number()) {
+    const std::uint64_t corrected = std::max(done.edition.latest(), done.edition.replaced_by());
+    if (const std::uint64_t last = done.series.live() ? corrected : done.series.editions();
+        last > done.edition.number()) {
         said +=
             context.say("Edition {0} came later. To go back to this file, add --replaces {0}.\n",
                         "此后已有第 {0} 版。如需改回此文件，请加上 --replaces {0}。\n", last);
@@ -268,7 +270,7 @@ std::string publication_text(Context& context, const PublishFlags& flags, const 
     if (!flags.request.is_dry_run) {
         return context.say("Nothing was signed.\n", "未签署任何内容。\n");
     }
-    const bool corrects = flags.request.replaces != 0 || !done.series.live();
+    const bool corrects = done.edition.replaces() != 0 || !done.series.live();
     return corrects ? context.say("{0} would correct {1}. Nothing was signed.\n",
                                   "{0} 将用于更正 {1}。未签署任何内容。\n",
                                   visible(flags.request.file), flags.request.asset)
@@ -446,6 +448,12 @@ void add_publish_command(Subcommand& app, Context& context) {
         {"--date", &request.date,
          "The date that the data is about (default: from the file's name, or today)",
          "数据日期（默认取自文件名，否则为今天）"},
+        {"--rows", &request.rows,
+         "add: its rows join the earlier ones; replace: it is the whole table (default: as edition "
+         "1)",
+         "add：增量数据，追加到此前各行之后；replace：全量数据（默认与第 1 版相同）"},
+        {"--schema", &request.schema, "A Table Schema with the columns' types and descriptions",
+         "载明各列类型和说明的 Table Schema 文件"},
         {"--no-data", &flags->no_data,
          "Say that the date's period has no data, instead of giving a file (rules version 5)",
          "不提供文件，声明该日期所在周期无数据（第 5 版规则）"},
@@ -467,7 +475,11 @@ void add_publish_command(Subcommand& app, Context& context) {
         {"--yes", &flags->yes, "Do not ask before correcting a one-off file",
          "更正一次性文件前不再确认"},
     });
-    command->get_option("--no-data")->excludes("--new-columns")->excludes("--not-personal");
+    command->get_option("--no-data")
+        ->excludes("--new-columns")
+        ->excludes("--not-personal")
+        ->excludes("--rows")
+        ->excludes("--schema");
     on_call(command, context, [&context, flags] { return publish_file(context, *flags); });
 }
 

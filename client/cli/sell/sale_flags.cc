@@ -20,6 +20,8 @@ constexpr auto kDatasetOptions = std::to_array<SellOption>({
     {&SaleOptions::date,
      "The date of a series' first edition (default: from the file's name, or today)",
      "系列第一个版次的数据日期（默认取自文件名，否则为今天）"},
+    {&SaleOptions::rows, "add: each edition has new rows; replace: each is the whole table",
+     "add：各版次为增量数据；replace：各版次为全量数据"},
     {&SaleOptions::not_personal,
      "'COLUMN=REASON' why its identifiers are not personal; may be repeated",
      "'列名=理由'，说明该列的标识为何不属于个人信息；可多次指定", true},

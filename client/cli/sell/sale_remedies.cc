@@ -53,6 +53,8 @@ std::string declaration_remedy(const Context& context, const trade::SellingParty
                                                 {"as", "OWNER"}})},
         {"date", repeated_command({"publish", sale.file.asset, "FILE"},
                                   {{"date", sale.options.date.text}, {"as", as}})},
+        {"rows", repeated_command({"publish", sale.file.asset, "FILE"},
+                                  {{"rows", sale.options.rows.text}, {"as", as}})},
         {"owner", "sanquan trade shares --help"}};
     return remedies.contains(option) ? remedies.at(option)
                                      : sale_command(sale, {{"from", sources_to_name(party, sale)},

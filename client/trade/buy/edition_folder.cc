@@ -219,6 +219,11 @@ std::filesystem::path EditionFolder::file_of(const Edition& edition) const {
     return path_ / name;
 }
 
+bool EditionFolder::keeps_as_stopped(const Edition& edition) const {
+    return state_.have.contains(edition.number()) &&
+           file_of(edition).parent_path() == path_ / kStoppedShelf;
+}
+
 Result<std::filesystem::path> EditionFolder::voucher_file(const std::string& order) const {
     SANQUAN_TRY(make_plain_folder(path_ / "vouchers"));
     return path_ / "vouchers" / (client::encode_segment(order) + ".voucher");

@@ -53,12 +53,14 @@ class EditionFolder {
                                                        const std::string& asset);
     EditionFolder(std::filesystem::path path, std::string asset, OpenFile lock);
 
+    [[nodiscard]] const std::filesystem::path& path() const { return path_; }
     FolderState& state() { return state_; }
     // Writes nothing unless the state has changed.
     Status save();
 
     // Where the edition is, or otherwise where it is downloaded.
     [[nodiscard]] std::filesystem::path file_of(const Edition& edition) const;
+    [[nodiscard]] bool keeps_as_stopped(const Edition& edition) const;
     [[nodiscard]] Result<std::filesystem::path> voucher_file(const std::string& order) const;
 
     // Of an edition and its corrections, the latest that is not stopped stays on top. Returns those that it moved.

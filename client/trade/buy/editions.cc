@@ -45,6 +45,8 @@ Result<EditionPage> load_editions(Buyer& buyer, const std::string& asset, const 
     page.series.is_live = answer.series().live();
     page.series.count = static_cast<std::uint32_t>(answer.count());
     page.series.revisions = static_cast<std::uint32_t>(answer.series().revisions());
+    page.series.period_ms = answer.series().period_ms();
+    page.series.months = answer.series().calendar().months();
     if (answer.series().overdue()) {
         page.series.overdue_since = TimeMs{answer.series().due_ms()};
     }
@@ -64,22 +66,21 @@ Result<Edition> load_edition(Buyer& buyer, const std::string& asset, std::uint32
 }
 
 Result<std::optional<Edition>> find_edition_with(Buyer& buyer, const std::string& asset,
-                                                 const Bytes& content) {
-    std::string cursor;
-    for (std::uint32_t before = UINT32_MAX;;) {
-        SANQUAN_TRY_ASSIGN(const auto page,
-                           load_editions(buyer, asset, "newest=true&limit=200" + cursor));
-        const auto found = std::ranges::find_if(
-            page.editions, [&](const Edition& one) { return one.record.content() == content; });
-        if (found != page.editions.end()) {
-            return *found;
-        }
-        if (page.next == 0 || page.next >= before) {
+                                                 const Bytes& content, EditionSearch& search) {
+    while (!search.seen.contains(content)) {
+        if (search.before == 0) {
             return std::nullopt;
         }
-        before = page.next;
-        cursor = "&before=" + std::to_string(before);
+        const std::string cursor =
+            search.before == UINT32_MAX ? "" : "&before=" + std::to_string(search.before);
+        SANQUAN_TRY_ASSIGN(const auto page,
+                           load_editions(buyer, asset, "newest=true&limit=200" + cursor));
+        for (const Edition& edition : page.editions) {
+            search.seen.emplace(edition.record.content(), edition);
+        }
+        search.before = page.next < search.before ? page.next : 0;
     }
+    return search.seen.at(content);
 }
 
 Result<SeriesHead> load_series_head(Buyer& buyer, const std::string& asset) {

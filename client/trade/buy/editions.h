@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstdint>
+#include <map>
 #include <optional>
 #include <string>
 #include <vector>
@@ -31,6 +32,8 @@ struct SeriesHead {
     bool is_live = false;
     std::uint32_t count = 0;
     std::uint32_t revisions = 0;  // rises when an edition that was already recorded changes
+    std::uint64_t period_ms = 0;
+    std::uint64_t months = 0;  // of a period
     std::optional<TimeMs> overdue_since;
     TimeMs time;  // when it was read
 
@@ -50,9 +53,15 @@ Result<EditionPage> load_editions(Buyer& buyer, const std::string& asset, const 
 Result<Edition> load_edition(Buyer& buyer, const std::string& asset, std::uint32_t number,
                              const std::string& grant = {});
 
+// How far searches in one asset have come, so that many files cost one list.
+struct EditionSearch {
+    std::map<Bytes, Edition> seen;
+    std::uint32_t before = UINT32_MAX;  // 0 at the end
+};
+
 // The latest edition with this fingerprint.
 Result<std::optional<Edition>> find_edition_with(Buyer& buyer, const std::string& asset,
-                                                 const Bytes& content);
+                                                 const Bytes& content, EditionSearch& search);
 
 // Its cost does not depend on the number of editions.
 Result<SeriesHead> load_series_head(Buyer& buyer, const std::string& asset);

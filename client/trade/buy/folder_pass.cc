@@ -48,6 +48,11 @@ class FolderPass {
             report_.troubles.insert(report_.troubles.begin(), taken.error());
         }
         SANQUAN_TRY(folder_.save());
+        if (auto package = update_data_package(buyer_, asset_, report_.series, folder_)) {
+            report_.package = *std::move(package);
+        } else {
+            report_.troubles.push_back(package.error());
+        }
         for (const auto& [first, end] : state_.have.ranges) {
             report_.held += end - first + 1;
         }

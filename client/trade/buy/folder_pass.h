@@ -6,6 +6,7 @@
 #include <string>
 #include <vector>
 
+#include "client/trade/buy/data_package.h"
 #include "client/trade/buy/editions.h"
 #include "client/trade/buy/fetch.h"
 #include "client/trade/buy/holding.h"
@@ -35,6 +36,7 @@ struct FolderReport {
     bool is_paused = false;  // a complaint about the subscription holds editions back
     SeriesHead series;
     Holding holding;
+    PackageReport package;
 };
 
 // The asset that `options.what` stands for. kBadRequest unless it has editions, because one file needs a name.

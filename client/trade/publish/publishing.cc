@@ -11,6 +11,7 @@
 #include <utility>
 #include <vector>
 
+#include "client/inspect/declared_types.h"
 #include "client/inspect/hidden_names.h"
 #include "client/lib/ledger_client.h"
 #include "client/seller/kept_editions.h"
@@ -19,6 +20,7 @@
 #include "client/support/shell_word.h"
 #include "client/trade/dated_name.h"
 #include "client/trade/edition_layout.h"
+#include "client/trade/publish/earlier_editions.h"
 #include "client/trade/publish/edition_file.h"
 #include "client/trade/publish/uploading.h"
 #include "client/trade/sell/file_inspection.h"
@@ -34,8 +36,6 @@
 namespace sanquan::trade {
 namespace {
 
-// BOUND: a run reads only the newest editions. The ledger itself recognises the repeat of an older one with its date.
-constexpr const char* kRecentEditions = "/editions?newest=true&limit=100";
 // BOUND: the copies that are read in search of a table.
 constexpr std::size_t kComparedEditionsMax = 10;
 constexpr std::uint64_t kDailyEditionsMs = 86'400'000;
@@ -52,6 +52,10 @@ Status check_publish_request(const Session& session, const PublishRequest& reque
                     session.say("--date '{0}': write 2027-01-31, 2027-01 or 2027-01-31T08:00:00Z",
                                 "--date '{0}'：请写作 2027-01-31、2027-01 或 2027-01-31T08:00:00Z",
                                 request.date));
+    }
+    if (!parse_rows_word(request.rows)) {
+        return fail(Code::kBadRequest, session.say("--rows: give add or replace",
+                                                   "--rows：请填写 add（增量）或 replace（全量）"));
     }
     SANQUAN_TRY(inspect::parse_dialect(session, request.dialect));
     return check_explanations(session, request.not_personal);
@@ -76,25 +80,31 @@ Code last_code_of(const api::DryRun& trial) {
 
 class PublishRun {
   public:
-    PublishRun(const Session& session, const SellerLedger& seller, const PublishRequest& request,
+    PublishRun(const Session& session, const SellerLedger& seller, PublishRequest request,
                EditionFile& file)
         : session_(session),
           seller_(seller),
           ledger_(*seller.ledger),
           is_server_(seller.is_server),
-          request_(request),
+          request_(std::move(request)),
           file_(file),
-          path_("/v1/assets/" + request.asset) {}
+          path_("/v1/assets/" + request_.asset) {}
 
     Result<Publication> run() {
         SANQUAN_TRY(load_editions());
+        SANQUAN_TRY(read_table_options());
         SANQUAN_TRY(load_fingerprint());
         describe();
+        if (takes_one_edition()) {
+            SANQUAN_TRY(load_editions_back_to(ledger_, request_.asset, result_.series,
+                                              effective_date(), recent_));
+        }
         if (const auto same = find_repeat()) {
             SANQUAN_TRY(repeat(*same));
             return result_;
         }
         SANQUAN_TRY(check_server_may_publish());
+        SANQUAN_TRY(correct_same_date());
         SANQUAN_TRY(look_inside());
         if (result_.outcome == PublishOutcome::kRefused) {
             return result_;
@@ -115,7 +125,8 @@ class PublishRun {
     [[nodiscard]] bool is_series() const { return result_.series.live(); }
 
     Status load_editions() {
-        const auto page = api::EditionPage::read(ledger_.get(path_ + kRecentEditions));
+        const auto page = api::EditionPage::read(ledger_.get(
+            path_ + "/editions?newest=true&limit=" + std::to_string(kRecentEditionsMax)));
         if (!page && page.error().code == Code::kNoSuchResource) {
             return fail(
                 Code::kBadRequest,
@@ -124,9 +135,94 @@ class PublishRun {
         }
         SANQUAN_TRY(page);
         result_.series = page->series();
-        recent_ = page->editions();
+        for (const auto& edition : page->editions()) {
+            recent_.push_back(edition);
+        }
         missing_ = page->undeliverable().edition();
         return {};
+    }
+
+    Status read_table_options() {
+        if (!request_.rows.empty() && !is_series()) {
+            return fail(Code::kBadRequest,
+                        session_.say(
+                            "--rows needs a series; see `sanquan sell --asset {0} --updates daily`",
+                            "--rows 只适用于系列；见 `sanquan sell --asset {0} --updates daily`",
+                            request_.asset));
+        }
+        request_.note = note_with_rows(
+            request_.note, parse_rows_word(request_.rows).value_or(EditionRows::kUnstated));
+        if (!request_.schema.empty()) {
+            SANQUAN_TRY_ASSIGN(schema_, inspect::load_table_schema(request_.schema));
+        }
+        SANQUAN_TRY_ASSIGN(stated_, load_stated_rows(ledger_, request_.asset, recent_));
+        return {};
+    }
+
+    [[nodiscard]] EditionRows effective_rows() const {
+        const EditionRows own = rows_in_note(request_.note);
+        return own == EditionRows::kUnstated ? stated_.usual : own;
+    }
+
+    [[nodiscard]] std::string effective_date() const {
+        return result_.is_undated ? date_text(ledger_.time(), Zone()) : note_.date();
+    }
+
+    // Whether the date may have only one edition. Scripts that state nothing about a table may publish several files for it.
+    [[nodiscard]] bool takes_one_edition() const {
+        const std::uint64_t period_ms = result_.series.period_ms();
+        return is_series() && request_.replaces == 0 &&
+               (effective_rows() != EditionRows::kUnstated || !request_.schema.empty()) &&
+               names_one_period(effective_date(), period_ms == 0 ? kDailyEditionsMs : period_ms,
+                                result_.series.calendar().months());
+    }
+
+    Status correct_same_date() {
+        const auto same =
+            takes_one_edition() ? find_edition_dated(recent_, effective_date()) : std::nullopt;
+        if (!same) {
+            return {};
+        }
+        if (!request_.date.empty() || (!result_.is_undated && same->name() == note_.name())) {
+            request_.replaces = static_cast<std::uint32_t>(same->number());
+            describe();
+            return {};
+        }
+        if (effective_rows() == EditionRows::kReplace || same->withdrawn_ms() != 0 ||
+            result_.series.period_ms() == 0) {
+            return {};
+        }
+        // It may be a second run, yesterday's late one or a further part, and a wrong guess doubles or loses rows.
+        return fail(
+            Code::kBadRequest,
+            session_.say(
+                "edition {0} already has the rows of {1}. If this file corrects it, add --replaces "
+                "{0}. If it has other rows, give it another --date, which may include a time",
+                "第 {0} 版已包含 {1} 的数据。如本文件是对它的更正，请加 --replaces "
+                "{0}；如为其他数据，请用 --date 另行指定日期（可含时间）",
+                same->number(), effective_date()));
+    }
+
+    // A repeat signs nothing, so it must not seem to have changed the statement.
+    Status check_repeated_rows(const api::Edition& edition) {
+        const auto known = stated_.parts.find(edition.number());
+        EditionRows was =
+            known == stated_.parts.end() ? rows_in_note(edition.note()) : known->second.rows;
+        was = was == EditionRows::kUnstated ? stated_.usual : was;
+        if (request_.rows.empty() || edition.replaced_by() != 0 ||
+            (was == EditionRows::kReplace) == (effective_rows() == EditionRows::kReplace)) {
+            return {};
+        }
+        return fail(
+            Code::kBadRequest,
+            session_.say("the file is already edition {0}, which does not say --rows {1}. To "
+                         "change that, withdraw it, and then repeat this command with --replaces "
+                         "{0}:\n    sanquan edition withdraw {2} {0} --reason TEXT{3}",
+                         "该文件已是第 {0} 版，但该版未声明 --rows "
+                         "{1}。如需更改，请先撤回该版，再加 --replaces {0} 重新执行本命令：\n    "
+                         "sanquan edition withdraw {2} {0} --reason 理由{3}",
+                         edition.number(), request_.rows, request_.asset,
+                         flag_with("as", ledger_.member().id)));
     }
 
     // A delivery key cannot read the asset, so it takes an office's review of each edition as the sign.
@@ -171,7 +267,7 @@ class PublishRun {
             (calendar.months() == 0 && result_.series.period_ms() < kDailyEditionsMs)) {
             return;
         }
-        std::string date = result_.is_undated ? date_text(ledger_.time(), Zone()) : note_.date();
+        std::string date = effective_date();
         if (result_.series.frequency() == "R/P1M" || calendar.months() > 1) {
             date = date.substr(0, std::string_view("2027-01").size());
         }
@@ -228,6 +324,7 @@ class PublishRun {
             result_.is_copy_new = false;
             return {};
         }
+        SANQUAN_TRY(check_repeated_rows(edition));
         return request_.is_dry_run ? Status() : keep_and_upload();
     }
 
@@ -341,11 +438,71 @@ class PublishRun {
         return expected;
     }
 
+    // Without --schema, a column that is text in both the first and the last inspection stays text. One faulty night does not make it so.
+    Status declare_column_types(const FileInspections& known, inspect::Inspection& file) {
+        SANQUAN_TRY(inspect::check_declared_types(session_, file, schema_.columns));
+        const auto is_text_in = [](const std::vector<inspect::Column>& columns,
+                                   const inspect::Column& one) {
+            const auto same = std::ranges::find(columns, one.label(), &inspect::Column::label);
+            return same != columns.end() && same->type == "string";
+        };
+        auto declared = schema_.columns;
+        if (declared.empty() && known.latest && request_.replaces == 0 && is_series() &&
+            !request_.has_new_columns) {
+            declared = known.latest->result.columns;
+            std::erase_if(declared, [&](const auto& one) {
+                return one.type != "string" || is_text_in(file.columns, one);
+            });
+            SANQUAN_TRY_ASSIGN(const Bytes content, from_hex(stated_.first_content));
+            SANQUAN_TRY_ASSIGN(const auto first,
+                               declared.empty()
+                                   ? FileInspections()
+                                   : load_inspections(ledger_, request_.asset, content));
+            std::erase_if(declared, [&](const auto& one) {
+                return !first.seller || !is_text_in(first.seller->result.columns, one);
+            });
+        }
+        // A buyer must not read a wider type as a broken promise.
+        if (known.promise && !request_.has_new_columns) {
+            for (const inspect::Column& promised : known.promise->columns) {
+                std::erase_if(declared, [&](const auto& one) {
+                    return one.label() == promised.label() &&
+                           !inspect::fits_type(one.type, promised.type);
+                });
+            }
+        }
+        inspect::declare_types(file, declared);
+        auto described = schema_.columns;
+        std::erase_if(described, [](const auto& one) { return one.description.empty(); });
+        inspect::describe_columns(file, described);
+        return {};
+    }
+
+    void warn_of_doubled_rows(EditionCheck& check) const {
+        if (request_.replaces != 0) {
+            return;
+        }
+        if (const auto same =
+                std::ranges::find(recent_, file_.fingerprint(), &api::Edition::content);
+            same != recent_.end()) {
+            check.findings.push_back(session_.say("The file has the same bytes as edition {0}.",
+                                                  "该文件与第 {0} 版完全相同。", same->number()));
+        }
+        if (effective_rows() == EditionRows::kUnstated && !stated_.parts.empty() &&
+            stated_.parts.rbegin()->second.rows == EditionRows::kReplace) {
+            check.findings.emplace_back(
+                session_.say("The last edition replaced the table. Without --rows replace, this "
+                             "one adds rows to it.",
+                             "上一版为全量数据。本版未加 --rows replace，将作为增量数据追加。"));
+        }
+    }
+
     // Judges what the file holds, and prepares what is signed beside the edition.
     Status look_inside() {
         SANQUAN_TRY_ASSIGN(const Bytes content, from_hex(file_.fingerprint()));
         SANQUAN_TRY_ASSIGN(const auto known, load_inspections(ledger_, request_.asset, content));
-        const auto read = [&](const inspect::Layout& layout) {
+        const auto read = [&](inspect::Layout layout) {
+            layout.schema = request_.schema.empty() ? layout.schema : schema_.cell_rules;
             return load_file_inspection(session_, seller_.folder, file_.served(),
                                         file_.fingerprint(), layout);
         };
@@ -354,8 +511,9 @@ class PublishRun {
         is_personal = is_personal || (is_server_ && !file_.served().salt.empty());
         const bool is_confirmed = !request_.dialect.header_rows.empty() ||
                                   (!is_personal && known.promise && request_.has_new_columns);
-        inspect::choose_hidden_names(found, is_personal,
-                                     is_confirmed ? found.columns : published_columns(known));
+        auto named = is_confirmed ? found.columns : published_columns(known);
+        named.insert(named.end(), schema_.columns.begin(), schema_.columns.end());
+        inspect::choose_hidden_names(found, is_personal, named);
         if (is_personal) {
             note_.set_name(impersonal_file_name(file_.name()));
             result_.edition = planned_edition();
@@ -368,12 +526,8 @@ class PublishRun {
             result_.refusal = check.refusal;
             return {};
         }
-        if (const auto same =
-                std::ranges::find(recent_, file_.fingerprint(), &api::Edition::content);
-            request_.replaces == 0 && same != recent_.end()) {
-            check.findings.push_back(session_.say("The file has the same bytes as edition {0}.",
-                                                  "该文件与第 {0} 版完全相同。", (*same).number()));
-        }
+        SANQUAN_TRY(declare_column_types(known, check.result));
+        warn_of_doubled_rows(check);
         const bool withholds_names = is_personal || found.layout.hides_names() ||
                                      (known.latest && known.latest->result.layout.hides_names());
         if (withholds_names) {
@@ -552,10 +706,12 @@ class PublishRun {
     const SellerLedger& seller_;
     Ledger& ledger_;
     bool is_server_;
-    const PublishRequest& request_;
+    PublishRequest request_;
     EditionFile& file_;
     std::string path_;
-    api::ListOfEdition recent_;  // newest first
+    EarlierEditions recent_;
+    StatedRows stated_;
+    inspect::TableSchema schema_;
     std::uint64_t missing_ = 0;  // the edition that the service has reported
     wire::EditionNote note_;
     std::optional<wire::Operation> inspection_;

@@ -35,6 +35,8 @@ struct PublishRequest {
     std::string not_personal = {};  // one COLUMN=REASON on each line
     inspect::TypedDialect dialect = {};
     bool has_new_columns = false;
+    std::string rows = {};    // "add" or "replace"; empty: as the series says
+    std::string schema = {};  // the file of a Table Schema
     // Told of a file that may be published, before any question or signature.
     std::function<void(const Publication&)> on_checked = [](const Publication& /*planned*/) {};
 };

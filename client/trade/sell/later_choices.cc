@@ -68,6 +68,7 @@ Result<std::string> find_other_declaration(const SellingParty& party, Ledger& le
         {"updates", will_revise_frequency(sale) && !sale.way.owners.contains(party.id)},
         {"date",
          sale.series.has_editions && states_other(sale.options.date, sale.series.first_date)},
+        {"rows", sale.series.has_editions && sale.series.has_other_rows},
         {"identifier",
          states_other(sale.options.identifier, entry.dataset().dataset().identifier())},
     });
@@ -138,6 +139,9 @@ std::optional<SaleConflict> find_plan_conflict(const Session& session, const Sal
     const bool is_subscription = planned && planned->plan().subscription();
     if (sale.options.date.is_stated && !is_series(sale)) {
         return SaleConflict{kNoSubscription, "date"};
+    }
+    if (sale.options.rows.is_stated && !is_series(sale)) {
+        return SaleConflict{kNoSubscription, "rows"};
     }
     if (planned && !is_subscription && sale.options.history.is_stated &&
         sale.terms.history_ms != 0) {

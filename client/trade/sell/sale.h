@@ -78,6 +78,7 @@ struct SeriesState {
     bool has_editions = false;  // on record
     std::string frequency;
     std::string first_date;
+    bool has_other_rows = false;  // edition 1 does not say what --rows does
     std::string authority;  // must sign too, because making it a series interrupts running licences
 };
 

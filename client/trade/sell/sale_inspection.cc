@@ -5,6 +5,7 @@
 #include <cstddef>
 #include <vector>
 
+#include "client/inspect/declared_types.h"
 #include "client/inspect/differences.h"
 #include "client/inspect/hidden_names.h"
 #include "client/seller/fingerprints.h"
@@ -39,28 +40,12 @@ std::vector<inspect::Column> columns_to_promise(const Sale& sale) {
     auto columns = expected_columns(sale.inside.file);
     for (const inspect::Column& stated : sale.inside.schema) {
         const auto column = std::ranges::find(columns, stated.label(), &inspect::Column::label);
-        // A field that only describes its column must not loosen the promise.
-        if (column != columns.end() && stated.type != "any") {
+        // A field that only describes its column must not loosen the promise, and identifiers always count as strings.
+        if (column != columns.end() && stated.type != "any" && column->type != "string") {
             column->type = stated.type;
         }
     }
     return sale.inside.file.layout.hides_tables ? without_tables(columns) : columns;
-}
-
-Status check_schema_fits(const Session& session, const Sale& sale) {
-    const auto& columns = sale.inside.file.columns;
-    for (const inspect::Column& stated : sale.inside.schema) {
-        const auto column = std::ranges::find(columns, stated.label(), &inspect::Column::label);
-        if (column == columns.end() || !inspect::fits_type(column->type, stated.type)) {
-            return fail(
-                Code::kBadRequest,
-                session.say("--schema: the file has no column {0} of the type {1}; see `sanquan "
-                            "inspect FILE`",
-                            "--schema：文件中没有类型为 {1} 的列 {0}；见 `sanquan inspect 文件`",
-                            visible(stated.label()), visible(stated.type)));
-        }
-    }
-    return {};
 }
 
 Status check_sold_identifiers(const Session& session, const Sale& sale) {
@@ -111,15 +96,17 @@ bool lacks_signed_inspection(const Sale& sale) {
         return false;
     }
     const auto& earlier = inside.known.seller;
-    const auto description = &inspect::Column::description;
+    const auto declared = [](const inspect::Column& one) {
+        return std::pair(one.type, one.description);
+    };
     return !earlier || with_names_of(inside.file, *earlier).explanations != inside.explanations ||
            earlier->result.layout.hides_columns != inside.file.layout.hides_columns ||
            !inspect::differences(Language(), earlier->result, inside.file, earlier->omitted_columns)
                 .empty() ||
            (sale.options.schema.is_stated &&
             (earlier->result.layout.schema != inside.file.layout.schema ||
-             !std::ranges::equal(earlier->result.columns, inside.file.columns, {}, description,
-                                 description)));
+             !std::ranges::equal(earlier->result.columns, inside.file.columns, {}, declared,
+                                 declared)));
 }
 
 // Whoever promises columns asks for their names to be published. For personal data, that is not enough.
@@ -256,7 +243,9 @@ Status inspect_sale(const Session& session, const SellingParty& party, Sale& sal
                                         "{0}买方将不予验收。", inspect::misfit_text(session, fit));
         }
     }
-    return sale.options.schema.is_stated ? check_schema_fits(session, sale) : Status();
+    return sale.options.schema.is_stated
+               ? inspect::check_declared_types(session, sale.inside.file, sale.inside.schema)
+               : Status();
 }
 
 Status read_inspections_of_sale(const Session& session, const SellingParty& party, Ledger& ledger,
@@ -284,6 +273,7 @@ Status read_inspections_of_sale(const Session& session, const SellingParty& part
     }
     if (!earlier || sale.options.schema.is_stated) {
         inspect::describe_columns(inside.file, inside.schema);
+        inspect::declare_types(inside.file, inside.schema);
     }
     Explanations typed;
     add_explanations(sale.options.not_personal.text, inside.file, typed);

@@ -16,6 +16,8 @@
 #include "client/support/answer.h"
 #include "client/support/visible.h"
 #include "client/trade/dated_name.h"
+#include "client/trade/edition_rows.h"
+#include "client/trade/first_edition.h"
 #include "client/trade/sell/desensitising.h"
 #include "client/trade/sell/file_inspection.h"
 #include "client/trade/sell/sale_inspection.h"
@@ -53,8 +55,8 @@ std::filesystem::path sold_path(const Sale& sale) {
 
 Status check_series_options(const Session& session, const SellingParty& party, const Sale& sale) {
     const SaleOptions& options = sale.options;
-    for (const auto* option :
-         {&options.updates, &options.history, &options.plan, &options.trial, &options.date}) {
+    for (const auto* option : {&options.updates, &options.history, &options.plan, &options.trial,
+                               &options.date, &options.rows}) {
         if (option->is_stated && !party.has_rules_4) {
             return fail(Code::kBadRequest, session.say("--{0} needs rules version 4",
                                                        "--{0} 需要第 4 版规则", option->name));
@@ -115,6 +117,10 @@ Status read_series_state(Ledger& ledger, Sale& sale) {
     series.frequency = page.series().frequency();
     series.first_date = page.editions().front().date();
     series.has_editions = page.count() > 1 || !series.first_date.empty();
+    if (sale.options.rows.is_stated && series.has_editions) {
+        SANQUAN_TRY_ASSIGN(const auto first, load_first_edition(ledger, sale.file.asset));
+        series.has_other_rows = parse_rows_word(sale.options.rows.text) != first.rows;
+    }
     // The answer makes up edition 1 while it has no record.
     if (series.is_approved && !series.has_editions) {
         SANQUAN_TRY_ASSIGN(const auto record,
@@ -172,6 +178,10 @@ Status read_series_terms(const Session& session, const SellingParty& party, Sale
     }
     if (sale.options.date.is_set && !is_dataset_date(sale.options.date.text)) {
         return bad_choice(session, sale, sale.options.date, "2027-01-31");
+    }
+    if (sale.options.rows.is_set &&
+        (sale.options.rows.text.empty() || !parse_rows_word(sale.options.rows.text))) {
+        return bad_choice(session, sale, sale.options.rows, "add | replace");
     }
     const std::string history = sale.options.history.text;
     if (history == "all" || history == "全部") {
@@ -303,6 +313,8 @@ wire::Operation first_edition(const Sale& sale) {
     // With the registered content, the ledger describes what it has, and adds nothing.
     batch.set_content(from_hex(sale.way.asset.content()).value_or(Bytes()));
     wire::EditionNote& note = *batch.mutable_edition();
+    note.set_note(note_with_rows(
+        "", parse_rows_word(sale.options.rows.text).value_or(EditionRows::kUnstated)));
     if (sale.options.first_content.text == sale.way.asset.content()) {
         note.set_size(parse_whole<std::uint64_t>(sale.options.first_size.text).value_or(0));
         note.set_name(sale.options.first_name.text);

@@ -86,7 +86,7 @@ struct Subscribing : Buying, FollowListener {
         std::set<std::string> names;
         for (const auto& entry : std::filesystem::recursive_directory_iterator(following.out)) {
             const std::string name = entry.path().lexically_relative(following.out).string();
-            if (entry.is_regular_file() && !name.starts_with('.')) {
+            if (entry.is_regular_file() && !name.starts_with('.') && name != "datapackage.json") {
                 names.insert(name);
             }
         }
