@@ -39,10 +39,11 @@ async function approved(listing) {
 // The README's example then continues the sale of the river's levels.
 const month = { sector: "Tourism", price: "300.00:CNY", term: "30d" };
 const series = { ...month, updates: "daily", history: "all", plan: "month" };
+const levels = write("river-2026-12-27.csv", "day,level_m\n2026-12-27,3.2\n");
 const sellAll = async () => [
   await seller.sell(write("tide-2026-12-27.csv"), { ...series, title: "Tides" }),
   await seller.sell(write("depths.csv"), { ...month, title: "Depths" }),
-  await seller.sell(write("river-2026-12-27.csv"), { ...series, title: "River levels" }),
+  await seller.sell(levels, { ...series, title: "River levels", rows: "add" }),
 ];
 for (const { asset } of await sellAll())
   for (const office of [secrecy, sector]) await office.cases.approve(asset, { evidence });
