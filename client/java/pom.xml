@@ -63,6 +63,8 @@
         <version>7.23.0</version>
         <executions>
           <execution>
+            <!-- An existing build notices changed options below only if this id changes too. -->
+            <id>client-with-request-objects</id>
             <goals><goal>generate</goal></goals>
             <configuration>
               <inputSpec>${sanquan.root}/docs/openapi.yaml</inputSpec>
@@ -73,6 +75,8 @@
               <modelPackage>sanquan.model</modelPackage>
               <!-- The generator logs an error for each use of a mutualTLS scheme. Its native library ignores all schemes anyway. -->
               <openapiNormalizer>SET_BEARER_AUTH_FOR_NAME=certificate</openapiNormalizer>
+              <!-- A request object cannot have a method wait(), because Object has one. -->
+              <parameterNameMappings>wait=waitUntil</parameterNameMappings>
               <skipIfSpecIsUnchanged>true</skipIfSpecIsUnchanged>
               <generateApiTests>false</generateApiTests>
               <generateModelTests>false</generateModelTests>
@@ -82,7 +86,25 @@
                 <useJakartaEe>true</useJakartaEe>
                 <supportUrlQuery>false</supportUrlQuery>
                 <enumUnknownDefaultCase>true</enumUnknownDefaultCase>
+                <useSingleRequestParameter>true</useSingleRequestParameter>
               </configOptions>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <!-- The generated client decodes answers in the default charset. On JDK 17 that follows the locale, and garbles Chinese. -->
+        <artifactId>maven-antrun-plugin</artifactId>
+        <version>3.1.0</version>
+        <executions>
+          <execution>
+            <phase>process-sources</phase>
+            <goals><goal>run</goal></goals>
+            <configuration>
+              <target>
+                <replace dir="${project.build.directory}/generated-sources/openapi" includes="**/*Api.java" encoding="UTF-8"
+                         token="Body.readAllBytes())" value="Body.readAllBytes(), java.nio.charset.StandardCharsets.UTF_8)"/>
+              </target>
             </configuration>
           </execution>
         </executions>

@@ -17,6 +17,9 @@ HERE = pathlib.Path(__file__).resolve().parent
 sys.path.insert(0, str(HERE.parent / "e2e"))
 
 from guarantees.play import BANK, DAY, EX, IA, Play, cny, later  # noqa: E402
+from guide import run_commands  # noqa: E402
+from java_job import README, play_night  # noqa: E402
+from manual import blocks  # noqa: E402
 from network import Network, expect, wait_for  # noqa: E402
 from web_proxy_cases import WebProxy  # noqa: E402
 
@@ -63,7 +66,8 @@ def trade_in_java(network, jar):
     node = settings["nodes"][0]
     impostor = f'[[nodes]]\naddress = "{node["address"]}"\ntls_pin = "{"0" * 64}"\n'
     profile.write_text(original.replace(node["tls_pin"], "0" * 64))
-    order = ("order", *member, open_market(play, json.loads(example("key", *member))), "10000", "CNY", "research", "purchase-1")
+    registration = json.loads(example("key", *member).splitlines()[0])
+    order = ("order", *member, open_market(play, registration), "10000", "CNY", "research", "purchase-1")
     expect("a wrong pin is refused", "does not match tls_pin" in example(*order, code=2))
 
     profile.write_text(original.replace("[[nodes]]", impostor + "[[nodes]]", 1))
@@ -88,6 +92,12 @@ def trade_in_java(network, jar):
     expect("the voucher is bound to its network", "another network" in example("verify", "0" * 64, voucher, code=1))
 
 
+def follow_readme(bin_dir: pathlib.Path, jar: pathlib.Path) -> None:
+    typed = blocks(README, "Buy, publish and download") + blocks(README, "Sign without the program")
+    finish = '$example buy job lake-ferry "$(basename O-*.voucher .voucher)" ordered.csv 300.00:CNY\ncmp rain.csv ordered.csv\n'
+    run_commands(bin_dir, README, "".join([f"example='java -jar {jar}'\n", *typed, "cmp rain.csv rain/000002.3-*\n", finish]))
+
+
 def java(bin_dir, folder):
     shutil.copytree(ROOT / "client/java", folder, dirs_exist_ok=True, ignore=shutil.ignore_patterns("target"))
     run(folder, "mvn", "-B", "-q", "package", f"-Dsanquan.root={ROOT}")
@@ -95,6 +105,9 @@ def java(bin_dir, folder):
     for hashes in ("sha256", "sm3"):
         with Network(bin_dir, validators=1, kind="demo", hashes=hashes) as network:
             trade_in_java(network, jar)
+    for suite in ("standard", "sm"):
+        play_night(bin_dir, jar, suite)
+    follow_readme(bin_dir, jar)
     print(run(folder, sys.executable, "-B", ROOT / "tests/clients/agreement.py", bin_dir, "--java", jar))
 
 

@@ -4,8 +4,10 @@ import static sanquan.proof.Bytes.hex;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.google.protobuf.ByteString;
+import java.io.IOException;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
+import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.SecureRandom;
 import java.time.Duration;
@@ -15,6 +17,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import sanquan.api.NetworkApi;
+import sanquan.api.OrganisationsApi;
 import sanquan.api.TransactionsApi;
 import sanquan.http.ApiClient;
 import sanquan.http.ApiException;
@@ -57,6 +60,7 @@ final class Member {
     private static final int ROUNDS = 3;
 
     private final Chain chain;
+    private final Hash bodyHash;
     private final String organisation;
     private final MemberKey key;
     private final List<ApiClient> nodes = new ArrayList<>();
@@ -65,6 +69,8 @@ final class Member {
 
     Member(Profile profile, String organisation, MemberKey key) throws GeneralSecurityException {
         this.chain = profile.chain();
+        // This follows the suite. A network that has chosen SM3 only for its blocks keeps SHA-256 here.
+        this.bodyHash = profile.isSmSuite() ? Hash.SM3 : Hash.SHA256;
         this.organisation = organisation;
         this.key = key;
         var proxy = new WebProxy();
@@ -85,6 +91,30 @@ final class Member {
                     proxy.authorise(request);
                 }));
             }
+        }
+    }
+
+    /** Signs with the first of these keys that is in force. While a key is being replaced, a profile also holds one that is not. */
+    static Member connect(Profile profile, String organisation, List<Path> keyFiles)
+            throws IOException, GeneralSecurityException, ApiException, InterruptedException {
+        for (Path file : keyFiles) {
+            var member = new Member(profile, organisation, KeyFiles.load(file, profile));
+            if (keyFiles.size() == 1 || member.isKeyInForce()) {
+                return member;
+            }
+        }
+        throw new IOException("The profile has no key of " + organisation + " that is in force. Run `sanquan team join " + organisation
+                + "`, and have an administrator add the key.");
+    }
+
+    private boolean isKeyInForce() throws ApiException, InterruptedException {
+        try {
+            return ask(node -> new OrganisationsApi(node).getKey(key.id())).getLive();
+        } catch (ApiException failure) {
+            if (failure.getCode() == 401) {
+                return false;
+            }
+            throw failure;
         }
     }
 
@@ -176,7 +206,7 @@ final class Member {
         String query = request.uri().getRawQuery();
         String target = request.uri().getRawPath() + (query == null ? "" : "?" + query);
         String now = fromNow(Duration.ZERO);
-        String text = String.join("\n", "GET", target, now, hex(Hash.SHA256.of()));
+        String text = String.join("\n", "GET", target, now, hex(bodyHash.of()));
         String signature = key.sign(chain.message("api-request", ByteString.copyFromUtf8(text)));
         builder.setHeader("Authorization", "Sanquan key=" + key.id() + ", ts=" + now + ", signature=" + signature);
     }

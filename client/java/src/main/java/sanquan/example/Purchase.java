@@ -21,7 +21,7 @@ import sanquan.proof.Claim;
 import sanquan.proof.InvalidProofException;
 import sanquan.proof.Vouchers;
 
-/** Orders a licence, reads the order back and keeps a verified voucher. Start reading here. */
+/** Orders a licence, reads the order back and keeps a verified voucher. It shows how to sign without the sanquan program. */
 record Purchase(Member member, Chain chain) {
     /** Returns whether the ledger accepted the order. It refuses a reference that the member has already used. */
     boolean order(String listingId, Money price, String purpose, String reference)

@@ -4,6 +4,7 @@ import static sanquan.proof.Bytes.octet;
 import static sanquan.proof.InvalidProofException.require;
 
 import com.google.protobuf.ByteString;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -29,6 +30,7 @@ public final class Vouchers {
 
     /** Returns what the voucher proves on the network with this genesis digest. */
     public static Claim verify(ByteString genesis, ByteString bytes) throws InvalidProofException {
+        checkFormat(bytes);
         Voucher voucher = Bytes.decode(Voucher.parser(), bytes, BYTES_MAX);
         require(voucher.getFormat() == 1, "the voucher has an unknown format");
         ByteString bare = voucher.toBuilder().clearChecksum().build().toByteString();
@@ -46,6 +48,20 @@ public final class Vouchers {
             case CHECKPOINT -> verifyCheckpoint(chain, headers.get(0), voucher.getCheckpoint());
             case CLAIM_NOT_SET -> throw new InvalidProofException("the voucher makes no claim");
         };
+    }
+
+    // Every format begins with its number. Decoding first would report a newer format's fields as if they were forged.
+    private static void checkFormat(ByteString bytes) throws InvalidProofException {
+        int format;
+        try {
+            var input = bytes.newCodedInput();
+            format = input.readTag() == Voucher.FORMAT_FIELD_NUMBER << 3 ? input.readUInt32() : 0;
+        } catch (IOException cause) {
+            throw new InvalidProofException("the file is damaged, or it is not a proof");
+        }
+        String program = format <= 3 ? "`sanquan verify`" : "`sanquan verify` of a later release";
+        require(format <= 1, "UNSUPPORTED: the voucher has a newer format (" + format
+                + ") than this verifier reads, so it was not checked. Check it with " + program + ".");
     }
 
     private static List<Header> linkedHeaders(Chain chain, Voucher voucher) throws InvalidProofException {
