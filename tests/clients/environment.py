@@ -10,15 +10,16 @@ HERE = Path(__file__).resolve().parent
 ROOT = HERE.parents[1]
 
 
-def enter():
+def enter(*more_pins: str):
     """Returns only in a process that can import the package. Set SANQUAN_INSTALLED to use your own environment."""
     sys.path += [str(ROOT), str(ROOT / "scripts"), str(ROOT / "tests/e2e")]
     if os.environ.get("SANQUAN_INSTALLED"):
         return
     from lint.tools import install
-    python = install("the Python client's dependencies", [str(HERE / "requirements.txt")], [
+    pins = ["requirements.txt", *more_pins]
+    python = install("the Python client's dependencies", [str(HERE / name) for name in pins], [
         [os.path.realpath(sys.executable), "-m", "venv", "--clear", "venv"],
-        ["venv/bin/pip", "install", "--no-deps", "--no-compile", "--only-binary=:all:", "-r", "requirements.txt"],
+        ["venv/bin/pip", "install", "--no-deps", "--no-compile", "--only-binary=:all:", *(word for name in pins for word in ("-r", name))],
     ]) / "venv/bin/python"
     with tempfile.TemporaryDirectory(prefix="sanquan-python-") as target:
         subprocess.run([python, "-m", "pip", "install", "--quiet", "--no-index", "--no-deps", "--no-build-isolation",

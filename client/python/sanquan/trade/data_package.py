@@ -23,6 +23,7 @@ from .file_layout import MISSING_MARKS, FileLayout, common_types, load_layout, s
 from .series import Edition
 from .session import Session, segment
 
+_PACKAGE_FILE = "datapackage.json"
 _CACHE_FILE = ".sanquan-python.json"
 _SIGNING_MS = 30_000  # an inspection may reach the ledger a little after its edition
 _log = logging.getLogger("sanquan")
@@ -80,6 +81,8 @@ class DataPackage:
                 self._revisions, self._editions, self._layouts, self._described = (
                     cache["revisions"], [KnownEdition(*one) for one in cache["editions"]], [FileLayout(*one) for one in cache["layouts"]],
                     {file: _Described(*one) for file, one in cache["described"].items()})
+        if not (folder.path / _PACKAGE_FILE).exists():  # users delete it to pick up an inspection that was signed later
+            self._described.clear()
 
     async def update(self, series: answers.Series, seen: Mapping[int, Edition]) -> None:
         """`seen` are editions that were just read."""
@@ -139,10 +142,11 @@ class DataPackage:
 
     def _write(self, left_out: Mapping[int, str]) -> None:
         layouts = {id(file.layout): file.layout for file in self.files}
-        types, asset, target = common_types(layouts.values()), self._folder.asset, self._folder.path / "datapackage.json"
+        types, asset, target = common_types(layouts.values()), self._folder.asset, self._folder.path / _PACKAGE_FILE
         members = {key: _table_members(layout, types) for key, layout in layouts.items()}
-        resources = [{"name": f"edition-{one.number}", "path": path, "bytes": os.path.getsize(f"{self._folder.path}/{path}"),
-                      **members[id(layout)],
+        resources = [{"name": f"edition-{one.number}", "path": path, **members[id(layout)],
+                      # Frictionless miscounts the bytes of other formats.
+                      **({"bytes": os.path.getsize(f"{self._folder.path}/{path}")} if layout.format == "csv" else {}),
                       "sanquan": {"edition": one.number, "original": one.original, "date": one.date, "content": one.content,
                                   "rows": one.rows, "signed": count is not None} | ({} if count is None else {"row_count": count})}
                      for one, path, layout, count in self.files]
