@@ -81,10 +81,29 @@ class Tables(unittest.IsolatedAsyncioTestCase):
             self.ledger.add(content, day, {one["name"]: one["type"] for one in json.loads(schema)["fields"]}, len(sent))
             pandas.testing.assert_frame_equal(await self.table(rows="replace"), sent, check_exact=True)
 
+    async def test_rows_that_no_inspection_counts_come_back(self) -> None:
+        values = ['a,"\n', None, " ", "n", "合计"]
+        for day, columns in enumerate(({"n": values}, {"n": values, "x": ["1", None, "2", "x", "3"]}), 1):
+            self.ledger.add(encode_frame(pandas.DataFrame(columns))[0], day, dict.fromkeys(columns, "string"), 2)
+            await self.expect([*values], rows="replace")
+            self.assertIn("look for totals", str(self.warning.call_args))
+
+    async def test_a_night_without_values_changes_no_type(self) -> None:
+        self.ledger.add(b"n,x\n,a\n", 1, {"n": "number"})
+        [told] = self.ledger.inspections.values()
+        told["seller"]["result"]["columns"][0]["empty"] = 1
+        self.ledger.add(b"n,x\nFalse,a\n", 2, {"n": "boolean"})
+        await self.expect([None, False])
+
+    async def test_summer_time(self) -> None:
+        self.ledger.add(b"n\n2020-03-28T01:00:00+01:00\n", 1, {"n": "datetime"})
+        self.ledger.add(b"n\n2020-03-30T02:00:00+02:00\n", 2, {"n": "datetime"})
+        self.assertEqual(list((await self.table())["n"].dt.hour), [0, 0])
+
     def test_a_frame_that_would_lose_data_is_refused(self) -> None:
         frame = pandas.DataFrame({"n": [1]})
         for word, bad in {"empty": frame[:0], "index": frame.set_axis(["a"]), "own": frame[["n", "n"]], "Series": frame["n"],
-                          "lists": frame.assign(n=[[1, 2]])}.items():
+                          "lists": frame.assign(n=[[1, 2]]), "both": frame.rename_axis("n"), "NUL": frame.assign(n="a\0b")}.items():
             self.assertRaisesRegex(sanquan.SanquanError, word, encode_frame, bad)
 
     async def test_the_table_follows_the_seller(self) -> None:
@@ -157,6 +176,11 @@ class Tables(unittest.IsolatedAsyncioTestCase):
             with self.subTest(content):
                 self.ledger.add(content, day, {"#1": kind}, len(values), {"header_rows": 1} | layout)
                 await self.expect(values, rows="replace")
+
+    async def test_an_old_pandas_is_named(self) -> None:
+        with mock.patch.dict(sys.modules), mock.patch("pandas.__version__", "1.5.3"), self.assertRaisesRegex(ImportError, "pandas 2"):
+            sys.modules.pop("sanquan.frames.reading", None)
+            await self.table()
 
     def test_pandas_is_optional(self) -> None:
         script = "import sys; sys.modules['pandas'] = None; import sanquan; sanquan.open_table('')"

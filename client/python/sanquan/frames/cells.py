@@ -1,5 +1,7 @@
 """Gives a column of text its type. A conversion that would lose or guess anything raises ValueError. Needs pandas."""
 
+from contextlib import suppress
+
 import pandas
 
 from ..codec import Json
@@ -29,12 +31,12 @@ def _times(cells: pandas.Series, pattern: str) -> pandas.Series:
         pattern = "ISO8601"  # which refuses 03/04/2027, whose month nobody knows
         if cells.str.contains("年", regex=False).any():
             cells = cells.str.replace("[年月]", "-", regex=True).str.replace("日", "")
-    try:
-        return pandas.to_datetime(cells, format=pattern)
-    except ValueError:
-        if not cells.str.contains(r":\d\d.*(?:Z|[-+]\d\d:?\d\d)$").all():
-            raise
-        return pandas.to_datetime(cells, format=pattern, utc=True)  # the offset changes with summer time
+    with suppress(ValueError):
+        if (times := pandas.to_datetime(cells, format=pattern)).dtype != object:  # pandas 2 gives objects for mixed offsets
+            return times
+    if not cells.str.contains(r":\d\d.*(?:Z|[-+]\d\d:?\d\d)$").all():
+        raise ValueError
+    return pandas.to_datetime(cells, format=pattern, utc=True)  # the offset changes with summer time
 
 
 def _truths(cells: pandas.Series, field: Json) -> pandas.Series:

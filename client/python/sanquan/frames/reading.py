@@ -17,11 +17,15 @@ try:
 except ImportError as error:
     raise ImportError("data frames need pandas; run `pip install pandas`") from error
 
+_VERSION = tuple(map(int, pandas.__version__.split(".")[:2]))
+if _VERSION < (2, 0):  # it would leave dates as text
+    raise ImportError(f"reading a table needs pandas 2, not {pandas.__version__}; run `pip install --upgrade pandas`")
+
 _BATCH_BYTES = 4 << 20
 _LINE_END = re.compile(rb"\r\n?|\n|\Z")
 _TOTAL = r"(?i)[合总總小共]\s*[计計]|total|^sum$"
 # Before version 3.1, the usual parser may get a number's last digit wrong.
-_EXACT = {"float_precision": "round_trip"} if tuple(map(int, pandas.__version__.split(".")[:2])) < (3, 1) else {}
+_EXACT = {"float_precision": "round_trip"} if _VERSION < (3, 1) else {}
 _log = logging.getLogger("sanquan")
 
 
@@ -98,6 +102,14 @@ def _parse_parquet(body: bytes) -> pandas.DataFrame:
     return frame.reset_index(drop=all(name is None or name in frame.columns for name in frame.index.names))
 
 
+def _is_plain(body: bytes, layout: FileLayout) -> bool:
+    """Whether it is CSV as programs write it. There, a blank row or one called Total is data, although no inspection counts it."""
+    if (layout.encoding, layout.delimiter, layout.quoting, layout.header_rows) != ("utf-8", ",", True, [1]):
+        return False
+    unquoted = b"".join(body.split(b'"')[::2])
+    return all(line.count(b",") == len(layout.fields) - 1 for line in unquoted.splitlines() if line)
+
+
 def _signed_rows(frame: pandas.DataFrame, file: TableFile) -> pandas.DataFrame:
     """Leaves out blank rows, repeated headings, totals and notes, but only if exactly the signed number of rows remains."""
     filled = frame.notna().sum(axis=1)
@@ -108,8 +120,16 @@ def _signed_rows(frame: pandas.DataFrame, file: TableFile) -> pandas.DataFrame:
         if len(frame) - extra.sum() == file.row_count:
             _log.warning("%s: blank rows, headings, totals or notes are left out, as its inspection says (%s)", file.name, extra.sum())
             return frame[~extra]
-    _log.warning("%s has %s rows, but %s were signed; look at it with `sanquan inspect`", file.name, len(frame), file.row_count)
     return frame
+
+
+def _warn_of_other_counts(parts: list[_Part]) -> None:
+    """One warning stands for all files, because a seller may add a total every night."""
+    odd = [part for part in parts if len(part.files) == 1 and part.files[0].row_count not in (None, len(part.frame))
+           and part.files[0].row_count != len(part.frame.dropna(how="all"))]
+    if odd:
+        _log.warning("%s has %s rows, but %s were signed. All are kept, so look for totals before you add up (files like this: %s)",
+                     odd[0].files[0].name, len(odd[0].frame), odd[0].files[0].row_count, len(odd))
 
 
 def _parse(batch: list[tuple[TableFile, bytes]], numbers: dict[str, str]) -> Iterator[_Part]:
@@ -123,7 +143,7 @@ def _parse(batch: list[tuple[TableFile, bytes]], numbers: dict[str, str]) -> Ite
     if frame is not None and (first.row_count is None or len(frame) == sum(file.row_count or 0 for file in files)):
         yield _Part(files, frame)
     elif len(batch) == 1:
-        yield _Part(files, _signed_rows(frame, first))
+        yield _Part(files, frame if _is_plain(body, first.layout) else _signed_rows(frame, first))
     else:
         yield from _parse(batch[:len(batch) // 2], numbers)
         yield from _parse(batch[len(batch) // 2:], numbers)
@@ -159,6 +179,7 @@ def read_table(files: Sequence[TableFile], date_column: str | None = None) -> pa
     except _NotNumbers:
         numbers = {}
         parts = [part for batch in _batches(files, bool(date_column)) for part in _parse(batch, numbers)]
+    _warn_of_other_counts(parts)
     for name, kind in types.items():
         if kind != "string" and name not in numbers:
             _convert(parts, name, kind)

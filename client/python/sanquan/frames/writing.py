@@ -1,6 +1,7 @@
 """Turns a data frame into a CSV file and its Table Schema. The same frame gives the same bytes, so that a repeat is recognised."""
 
 import asyncio
+import csv
 import hashlib
 import json
 import os
@@ -39,6 +40,9 @@ def _with_index(frame: Any) -> Any:
     require(len(named) == frame.index.nlevels or frame.index.dtype.kind in "iu", "BAD_REQUEST",
             "the frame's index has no name; keep it with `rename_axis`, or leave it out with `reset_index(drop=True)`")
     added = [name for name in named if name not in frame.columns]
+    for name in set(named).difference(added):
+        require(frame.index.to_frame()[name].equals(frame[name]), "BAD_REQUEST",
+                f"the index and a column are both called {name!r}, but differ; give the index another name with `rename_axis`")
     return (frame.reset_index(added) if added else frame).reset_index(drop=True)
 
 
@@ -61,8 +65,11 @@ def encode_frame(frame: Any) -> tuple[bytes, bytes]:
         # pandas would leave the time out on a night when all values fall on midnight.
         columns[name] = cells.map(lambda time: time.isoformat(), na_action="ignore") if kind == "datetime" else cells
         fields.append({"name": name, "type": kind})
+    # Readers skip a line that has only spaces.
+    quoting = csv.QUOTE_ALL if [field["type"] for field in fields] == ["string"] else csv.QUOTE_MINIMAL
     # With this line ending, a cell that holds either character is quoted.
-    text = pandas.DataFrame(columns).to_csv(index=False, lineterminator="\r\n")
+    text = pandas.DataFrame(columns).to_csv(index=False, lineterminator="\r\n", quoting=quoting)
+    require("\0" not in text, "BAD_REQUEST", "a cell holds the character NUL, which readers of CSV cannot take; remove it")
     return text.encode(), json.dumps({"fields": fields}, ensure_ascii=False).encode()
 
 

@@ -32,6 +32,7 @@ class FileLayout(NamedTuple):
     header_rows: list[int] = []  # counted from 1, with blank lines
     top_lines: int = 0  # above the data
     fields: list[Json] = []  # as in Table Schema
+    blank: list[str] = []  # the columns without any value
 
 
 def signed_result(told: answers.FileInspections | None) -> answers.Inspection | None:
@@ -44,11 +45,12 @@ def signed_result(told: answers.FileInspections | None) -> answers.Inspection | 
 def common_types(layouts: Iterable[FileLayout]) -> dict[str, str]:
     """One type for each column. A code that looks like a number on some nights is text on all of them."""
     found: dict[str, set[str]] = {}
+    blank: dict[str, set[str]] = {}  # pandas calls a column without values a float, whatever it holds on other nights
     for layout in layouts:
         for field in layout.fields:
-            found.setdefault(field["name"], {"any"}).add(field["type"])
+            (blank if field["name"] in layout.blank else found).setdefault(field["name"], {"any"}).add(field["type"])
     widening = (["any"], ["any", "integer"], ["any", "integer", "number"], ["any", "boolean"], ["any", "date"], ["any", "date", "datetime"])
-    return {name: next((one[-1] for one in widening if types.issubset(one)), "string") for name, types in found.items()}
+    return {name: next((one[-1] for one in widening if types.issubset(one)), "string") for name, types in (blank | found).items()}
 
 
 def _encoding_of(file: BinaryIO, top: bytes) -> str:
@@ -120,5 +122,6 @@ def load_layout(file: BinaryIO, told: answers.FileInspections | None) -> FileLay
         return FileLayout("")
     fields = _fields_of([row for _, _, row in above[titles:]], width, columns, bool(signed))
     rules = _cell_rules(stated.get("schema", ""), [field["name"] for field in fields])
+    blank = [one["name"] for one in columns if signed and one.get("empty") == signed["rows"]]
     return FileLayout("csv", bool(signed), encoding, delimiter, quoting, [number for number, _, _ in above[titles:]],
-                      above[-1][1] if above else 0, [field | rule for field, rule in zip(fields, rules, strict=True)])
+                      above[-1][1] if above else 0, [field | rule for field, rule in zip(fields, rules, strict=True)], blank)
