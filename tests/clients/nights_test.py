@@ -11,6 +11,7 @@ import sys
 import tempfile
 import unittest
 from contextlib import chdir
+from dataclasses import replace
 from decimal import Decimal
 from pathlib import Path
 from types import SimpleNamespace
@@ -88,6 +89,19 @@ class Nights(unittest.TestCase):
         self.assertEqual(list(self.buyer.table("daily rainfall")["rain_mm"]), [1.5, 0, 12, 9.9])
         with self.assertRaisesRegex(sanquan.SanquanError, "NOT_FOUND.*Daily rainfall"):
             self.buyer.table("Daily rain")
+        self.publish_away_from_the_service(next(one.asset for one in self.buyer.holdings.list() if one.title == "Daily rainfall"))
+
+    def publish_away_from_the_service(self, asset: str) -> None:
+        """Jobs of release 0.4.0 record a file first, and store it on their server afterwards."""
+        for day, folder in enumerate((None, Path("laptop").absolute()), 1):
+            frame = pandas.DataFrame({"day": [f"2020-01-0{day}"], "station": "007", "rain_mm": 0.5})
+            frame.to_csv(file := f"2020-01-0{day}.csv", index=False)
+            with sanquan.Client(replace(self.buyer.profile, folder=folder), "lake-weather") as seller, self.assertLogs("sanquan") as logs:
+                self.assertRaisesRegex(sanquan.SanquanError, "UNSUPPORTED.*another folder", seller.publish, asset, frame)
+                self.assertEqual(seller.publish(asset, file).number, 3 + day)
+            self.assertIn("no service delivers", logs.output[-1])
+            run(self.program, "publish", asset, file, "--as", "lake-weather")
+        self.assertEqual(len(self.buyer.table(asset)), 6)
 
     def test_a_single_parquet_file(self) -> None:
         frame = readings("Parquet", 3).drop(columns="day")

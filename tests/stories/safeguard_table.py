@@ -43,7 +43,8 @@ STORIES: dict[str, list[Step]] = {
         Wish("publish", "rain", RAIN, {"replaces": 3}, n=4, adds=1, corrects=3),
         Wish("publish", "rain", RAIN, {"replaces": 99}, n=5, code="EDITION_UNKNOWN"),
         Wish("publish", "rain", RAIN, {"date": day(-20)}, n=6, adds=1, warns="already"),
-        Wish("publish", "rain", RAIN, {"date": day(-21)}, n=6, adds=1, warns="same bytes")],
+        Wish("publish", "rain", RAIN, {"date": day(-21)}, n=6, adds=1, warns="same bytes"),
+        Wish("publish", "rain", RAIN, n=6, warns="nothing was added")],
     "publishing_identifiers": [
         Wish("publish", "rain", PEOPLE, {"date": day(-18)}, code="UNDECLARED_IDENTIFIERS", says="station", alone=UNINSPECTED),
         Wish("publish", "rain", PEOPLE, {"date": day(-18), "not_personal": HOTLINES}, adds=1, alone={"adds": 0})],

@@ -206,3 +206,13 @@ test("the buyer sees an invoice that the seller records, until it is voided", as
   await seller.books.voidInvoice(invoice.number);
   assert.deepEqual(await seen(), [["1250", "void"]]);
 });
+
+test("a client without a folder records an edition, which the server then stores", async () => {
+  const [file, warnings] = [write("tide-2026-12-20.csv"), []];
+  const away = await openProfile(profile, "lake-weather");
+  Object.assign(away, { folder: undefined, onWarning: (message) => warnings.push(message) });
+  const { number } = await away.publish(asset, file);
+  assert.match(warnings.join(), /no service delivers/);
+  cli("lake-weather", "publish", asset, file);
+  assert.equal((await buyer.fetch(asset, { to: beside("away.csv"), edition: number })).edition, number);
+});

@@ -49,6 +49,14 @@ def date_text(date: str | datetime.date | None) -> str | None:
     return date
 
 
+def _is_served_elsewhere(session: Session, own: answers.ServiceAnswer) -> bool:
+    folder, service = session.client.profile.folder, own["service"]
+    if not folder:
+        return True
+    keys = ServedFiles(folder, session.organisation).folder / "keys"
+    return bool(service and not own.get("host") and not (keys / f"tls-{service['tls_key']}.pem").exists())
+
+
 async def _publish_by_program(session: Session, program: Program, asset: str, file: Path, **options: object) -> Edition:
     answer = await program.run("publish", asset, file, yes=True, **options)
     if answer["outcome"] == "refused":
@@ -67,7 +75,8 @@ async def _publish_by_program(session: Session, program: Program, asset: str, fi
     return replace(edition, same_period_as=answer.get("same_period_as"), older_than=answer.get("older_than"))
 
 
-async def _store_and_record(session: Session, asset: str, file: Path, night: Night, note: str, standard: str, reading: Reading) -> Edition:
+async def _store_and_record(session: Session, asset: str, file: Path, night: Night, note: str, standard: str, reading: Reading,
+                            host: str | None) -> Edition:
     chain, folder = session.client.chain, session.client.profile.folder
     served = ServedFiles(folder, session.organisation) if folder else None
     if not (salt := served.salt_of(asset) if served else ""):
@@ -75,10 +84,6 @@ async def _store_and_record(session: Session, asset: str, file: Path, night: Nig
         source = (await session.get(answers.Asset, f"/v1/assets/{segment(asset)}"))["asset"]["source_class"]
         require(source != "PERSONAL_DATA", "BAD_REQUEST",
                 f"personal data needs a salt, and this profile has none; run `sanquan publish {asset} FILE` once")
-    own = await load_service(session, session.organisation)
-    host = await host_of(session, own, asset)
-    require(served or host, "UNSUPPORTED", "this profile has no folder in which `sanquan serve` could find the file; "
-                                           "load it from that folder, or store the file yourself and call editions.record")
     await check_unsigned(session, file, reading, asset)
     copy = await asyncio.to_thread(keep_edition, served, chain, asset, file) if served else None
     content, size = (copy.content, copy.size) if copy else (await asyncio.to_thread(fingerprint, file, chain=chain), size_of(file))
@@ -99,9 +104,6 @@ async def _store_and_record(session: Session, asset: str, file: Path, night: Nig
     finally:
         if copy and copy.is_new and not may_be_recorded:
             copy.discard()
-    service = own["service"]
-    if served and not own.get("host") and service and not (served.folder / "keys" / f"tls-{service['tls_key']}.pem").exists():
-        warn(f"your service at {service['address']} runs from another folder; run `sanquan publish {asset} FILE` there to store the file")
     return edition
 
 
@@ -125,14 +127,24 @@ async def publish(session: Session, asset: str, file: Path, date: str | None, no
     if replaces is not None:
         check_edition_number(replaces)
     check_not_empty(file)
+    own = await load_service(session, session.organisation)
+    host = await host_of(session, own, asset)
+    # Released jobs record a file here and then store it on their server. A frame leaves no file to take there.
+    is_elsewhere = not host and _is_served_elsewhere(session, own)
+    require(not (is_elsewhere and reading.frame_schema), "UNSUPPORTED",
+            "your service runs from another folder, so buyers could not get this frame; repeat `sell` with a `host`, "
+            f"or save it as a file, publish that, and run `sanquan publish {asset} FILE` there too")
     if program := session.program():
-        await host_of(session, await load_service(session, session.organisation), asset)
         edition = await _publish_by_program(session, program, asset, file, date=date, note=note, replaces=replaces, standard=standard,
                                             rows=rows, new_columns=new_columns, **reading.options())
     else:
         refuse_without_program(new_columns=new_columns)
         named = date_in_name(file) if date is None and series.live and not replaces else ""
         night = Night(file.name, date or named, bool(date), replaces, rows, bool(reading.frame_schema))
-        edition = await _store_and_record(session, asset, file, night, marked, standard, reading)
+        edition = await _store_and_record(session, asset, file, night, marked, standard, reading, host)
+        if is_elsewhere or not own["service"]:
+            warn(f"no service delivers from this client's folder; run `sanquan publish {asset} FILE` where `sanquan serve` runs")
+    if series.live and edition.number <= series.editions and not (date or replaces or date_in_name(file)):
+        warn(f"{file.name} is edition {edition.number} already, so nothing was added; if it is another day's data, pass its `date`")
     _tell_standing(edition, replaces)
     return edition

@@ -114,12 +114,6 @@ async function storeAndRecord(
   if (!salt) await checkNeedsNoSalt(session, asset);
   const [size, own] = [await checkNotEmpty(file), await loadService(session, session.organisation)];
   const host = await hostOf(session, own, asset);
-  const advice = "use openProfile, or store the file yourself and call editions.record";
-  check(
-    served ?? host,
-    "UNSUPPORTED",
-    `this client has no folder in which \`sanquan serve\` could find the file; ${advice}`,
-  );
   await checkUnsigned(session, { file, asset }, options);
   const copy = served && (await keepEdition(served.folder, chain, { asset, file, salt }));
   const content = copy?.content ?? (await fingerprint(file, "", chain));
@@ -133,10 +127,10 @@ async function storeAndRecord(
     mayBeRecorded = true;
     const edition = repeat ?? (await new Editions(session).record(asset, { ...night, replaces }));
     mayBeRecorded = !isStopped(edition);
-    const { address, tls_key } = own.service ?? {};
-    if (served && !own.host && address && !existsSync(join(served.folder, "keys", `tls-${tls_key}.pem`)))
+    // Released jobs record a file here and then store it on their server, so this is no error.
+    if (!host && !(served && (own.host || existsSync(join(served.folder, "keys", `tls-${own.service?.tls_key}.pem`)))))
       session.warn(
-        `your service at ${address} runs from another folder; run \`sanquan publish ${asset} FILE\` there too`,
+        `no service delivers from this client's folder; run \`sanquan publish ${asset} FILE\` where \`sanquan serve\` runs`,
       );
     return edition;
   } catch (error) {
@@ -166,13 +160,17 @@ export async function publish(session: NodeSession, subject: Subject, options: P
   checkDate(options.date);
   if (options.replaces !== undefined) checkEditionNumber(options.replaces);
   // An asset that does not exist must leave no folder behind.
-  const { live } = await new Editions(session).series(subject.asset);
+  const { live, editions } = await new Editions(session).series(subject.asset);
   check(live || !options.rows, "BAD_REQUEST", "only a series has `rows`");
   const date = options.date || (live && !options.replaces ? dateInName(subject.file) : undefined);
   const program = session.program();
   const edition = program
     ? await publishBy(session, program, subject, options)
     : await storeAndRecord(session, subject, { ...options, note, date, isDateStated: Boolean(options.date) });
+  if (live && edition.number <= editions && !date && !options.replaces)
+    session.warn(
+      `${basename(subject.file)} is edition ${edition.number} already, so nothing was added; if it is another day's data, pass its \`date\``,
+    );
   const remark = remarkOn(edition, options);
   if (remark) session.warn(remark);
   return edition;
