@@ -133,6 +133,7 @@ Result<std::optional<StatePlaceInLog>> find_tombstone(const KvStore& kv, ByteVie
 }
 
 void TombstoneStore::add(ByteView key, Height height, StatePlaceInLog place) {
+    deletions_[number_of(split_key(key).table)] = Deletions::kPossible;
     Bytes value;
     append_u64(value, place.position);
     append_u64(value, place.offset);
@@ -179,7 +180,21 @@ Result<Bytes> TombstoneStore::erase_before(std::uint64_t offset, const Bytes& af
     return page.size() < count ? Bytes() : page.back().first;
 }
 
+bool TombstoneStore::may_have_deletions(StateTable table) const {
+    std::atomic<Deletions>& known = deletions_[number_of(table)];
+    if (Deletions before = known; before == Deletions::kUnknown && table != StateTable::kNone) {
+        const auto first = kv_->scan({Bytes(prefix_of(table)), {}, 1});
+        // ORDER: a deletion that was added during the scan wins.
+        known.compare_exchange_strong(
+            before, first && first->empty() ? Deletions::kNone : Deletions::kPossible);
+    }
+    return known != Deletions::kNone;
+}
+
 Result<std::optional<StatePlaceInLog>> TombstoneStore::first_after(ByteView key, Height at) const {
+    if (!may_have_deletions(split_key(key).table)) {
+        return std::optional<StatePlaceInLog>();
+    }
     KvRange range;
     range.prefix = escape(key) + Bytes(kKeyEnd);
     range.after = record_key(key, at.value);

@@ -7,10 +7,13 @@
 // derived from the state log, and made again from there when it is lost.
 #pragma once
 
+#include <array>
+#include <atomic>
 #include <memory>
 #include <string>
 #include <vector>
 
+#include "ledger/model/state_table.h"
 #include "ledger/state/state_base.h"
 #include "ledger/store/env.h"
 #include "ledger/store/kv_store.h"
@@ -47,9 +50,16 @@ class TombstoneStore final : public TombstoneIndex {
     Result<std::optional<Bytes>> key_before(ByteView key) const override;
 
   private:
+    enum class Deletions : std::uint8_t { kUnknown, kNone, kPossible };
+
+    bool may_have_deletions(StateTable table) const;
+
     std::shared_ptr<KvStore> kv_;
     KvBatch added_;
     std::vector<KvBatch> unsynced_;
+    // Most tables never lose a key, so a read of their past needs no search among all deletions.
+    // INVARIANT: nothing else adds to the database while this object is in use.
+    mutable std::array<std::atomic<Deletions>, kStateTables> deletions_{};
 };
 
 // Adds every deletion in the state log in `directory`, durably; kCorrupt, kIo.

@@ -9,6 +9,7 @@
 #include <fstream>
 
 #include "ledger/proof/state_proof.h"
+#include "ledger/store/memory_kv_store.h"
 #include "ledger/store/state_store.h"
 #include "tests/support/catch.h"
 
@@ -81,6 +82,16 @@ void zero_sector(const fs::path& path, std::uint64_t sector) {
     std::fstream file(path, std::ios::binary | std::ios::in | std::ios::out);
     file.seekp(static_cast<std::streamoff>(sector * kDiskSectorBytes));
     file << Bytes(kDiskSectorBytes, '\0');
+}
+
+TEST_CASE("the first deletion in a table is found after a search that found none", "[store]") {
+    const auto kv = std::make_shared<MemoryKvStore>();
+    TombstoneStore tombstones(kv);
+    CHECK_FALSE(tombstones.first_after("draft/1", Height{1}).value().has_value());
+    tombstones.add("draft/1", Height{2}, {7, 70});
+    REQUIRE(tombstones.write());
+    CHECK(tombstones.first_after("draft/1", Height{1}).value().has_value());
+    CHECK(TombstoneStore(kv).first_after("draft/1", Height{1}).value().has_value());
 }
 
 TEST_CASE("a lost part of the tombstones comes again from the state log", "[store][state]") {
