@@ -122,9 +122,6 @@ class DatabaseEnv final : public leveldb::EnvWrapper {
     void Schedule(void (*function)(void*), void* argument) override {
         const std::lock_guard lock(mutex_);
         tasks_.emplace_back(function, argument);
-        if (!thread_.joinable()) {
-            thread_ = std::jthread([this](const std::stop_token& stop) { work(stop); });
-        }
         scheduled_.notify_one();
     }
 
@@ -160,7 +157,9 @@ class DatabaseEnv final : public leveldb::EnvWrapper {
     std::mutex mutex_;  // guards what follows
     std::condition_variable_any scheduled_;
     std::deque<std::pair<void (*)(void*), void*>> tasks_;
-    std::jthread thread_;  // last, so that it ends first
+    // It starts at once, because a read can cause the first compaction, and a new thread inherits the reader's priority.
+    // ORDER: last, so that it ends first.
+    std::jthread thread_{[this](const std::stop_token& stop) { work(stop); }};
 };
 
 }  // namespace

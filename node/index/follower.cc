@@ -4,6 +4,8 @@
 
 #include <algorithm>
 
+#include "node/index/usual_priority.h"
+
 namespace sanquan::node {
 
 void Follower::schedule(Index& index, Clock::duration delay) {
@@ -21,7 +23,8 @@ void Follower::wake(Index& index, Clock::duration delay) {
     schedule(index, delay);
     is_woken_ = true;
     if (!thread_.joinable()) {
-        thread_ = std::jthread([this](const std::stop_token& stop) { run(stop); });
+        run_at_usual_priority(
+            [this] { thread_ = std::jthread([this](const std::stop_token& stop) { run(stop); }); });
     }
     changed_.notify_one();
 }

@@ -3,8 +3,18 @@
 #include <mutex>
 
 #include "ledger/store/memory_kv_store.h"
+#include "node/index/usual_priority.h"
 
 namespace sanquan::node {
+namespace {
+
+Result<std::unique_ptr<KvStore>> open_index_database(const std::filesystem::path& folder) {
+    Result<std::unique_ptr<KvStore>> opened = fail(Code::kIo);
+    run_at_usual_priority([&] { opened = open_leveldb(folder.string()); });
+    return opened;
+}
+
+}  // namespace
 
 Result<std::unique_ptr<KvStore>> open_empty_index(const std::filesystem::path& folder) {
     if (folder.empty()) {
@@ -13,11 +23,11 @@ Result<std::unique_ptr<KvStore>> open_empty_index(const std::filesystem::path& f
     std::error_code error;
     std::filesystem::remove_all(folder, error);
     return error ? fail(Code::kIo, folder.string() + ": " + error.message())
-                 : open_leveldb(folder.string());
+                 : open_index_database(folder);
 }
 
 Result<std::unique_ptr<KvStore>> open_index(const std::filesystem::path& folder) {
-    auto opened = folder.empty() ? open_empty_index(folder) : open_leveldb(folder.string());
+    auto opened = folder.empty() ? open_empty_index(folder) : open_index_database(folder);
     if (!opened && opened.error().code == Code::kCorrupt) {
         return open_empty_index(folder);
     }

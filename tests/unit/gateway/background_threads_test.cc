@@ -7,6 +7,7 @@
 
 #include "node/gateway/http/list_threads.h"
 #include "node/index/follower.h"
+#include "node/index/usual_priority.h"
 #include "tests/support/catch.h"
 #include "tests/unit/gateway/kept_ledger.h"
 #include "tests/unit/gateway/test_server.h"
@@ -115,6 +116,22 @@ class CountedIndex final : public Follower::Index {
     Follower::Clock::duration pause_;
     std::atomic<std::uint64_t> turns_ = 0;
 };
+
+TEST_CASE("an index that a report wakes first keeps the usual priority", "[gateway]") {
+    struct Probe final : Follower::Index {
+        Follower::Clock::duration take_turn() override {
+            found = ::getpriority(PRIO_PROCESS, 0);
+            return std::chrono::hours(1);
+        }
+        std::atomic<int> found = PRIO_MAX;
+    } probe;
+    run_at_usual_priority([] {});  // as the gateway does when it opens the history
+    Follower follower;
+    ListThreads reports(ListThreads::kReports);
+    reports.post({"X-A", true}, [&](const std::stop_token&) { follower.wake(probe); }, [] {});
+    REQUIRE(eventually([&] { return probe.found != PRIO_MAX; }));
+    CHECK(probe.found == ::getpriority(PRIO_PROCESS, 0));
+}
 
 TEST_CASE("a resting index gets a turn when it is woken, beside a busy one", "[gateway]") {
     CountedIndex busy(std::chrono::seconds(0));
