@@ -27,16 +27,22 @@ constexpr std::size_t kAlertsPerScan = 256;
 constexpr auto kAlertSavePause = std::chrono::seconds(10);
 constexpr std::size_t kUnsavedRowsMax = 100'000;
 
-// Beside these two keys, "a" begins the alerts, and "m" the rules' memory.
+// Combinations can outnumber the other alerts a thousand times, and most requests leave them out.
+// So the others are stored a second time, in a list of their own.
+constexpr ByteView kAllAlerts = "a";
+constexpr ByteView kAlertsWithoutCombinations = "b";
+constexpr ByteView kAlertListsVersion = "2";
+
+// Beside those lists and these two keys, "m" begins the rules' memory.
 constexpr ByteView kLedgerMarkKey = "l";
 constexpr ByteView kAlertProgressKey = "p";
-// The newest block that was read, its time, the chain, and the versions of the rows and the rules.
-using LedgerMark = std::tuple<Height, TimeMs, Bytes, Bytes, Bytes>;
+// The newest block that was read, its time, the chain, and the versions of the rows, the rules and the lists.
+using LedgerMark = std::tuple<Height, TimeMs, Bytes, Bytes, Bytes, Bytes>;
 // The last complete block, the first block, the last row, and the banks' days.
 using AlertProgress = std::tuple<Height, Height, journal::Place, alerts::CustodyWatch>;
 
-Bytes alert_key(const alerts::AlertId& id) {
-    Bytes key = "a";
+Bytes alert_key(ByteView list, const alerts::AlertId& id) {
+    Bytes key(list);
     const auto append = [&key](auto number) {
         for (std::size_t byte = sizeof number; byte-- > 0;) {
             key.push_back(static_cast<char>(number >> (8 * byte)));
@@ -73,7 +79,8 @@ AlertIndex::~AlertIndex() {
 Result<Bytes> AlertIndex::ledger_mark(Height height) const {
     SANQUAN_TRY_ASSIGN(const auto past, ledger_.state_at(height));
     return journal::pack(LedgerMark(height, past.state.time, ledger_.chain().id.bytes(),
-                                    index_keys::kVersion, alerts::kMemoryVersion));
+                                    index_keys::kVersion, alerts::kMemoryVersion,
+                                    kAlertListsVersion));
 }
 
 // A ledger that was restored from a backup may lack the blocks that raised the alerts, or have others in their place.
@@ -174,17 +181,19 @@ Status AlertIndex::check_kept(Height from) const {
     return {};
 }
 
-Status AlertIndex::walk(const alerts::AlertId& after, Height to,
+Status AlertIndex::walk(const alerts::AlertId& after, Height to, bool with_combinations,
                         const std::function<bool(alerts::Alert&)>& visit) const {
-    return scan({"a", alert_key(after), kAlertsPerScan}, to, visit);
+    const Bytes list(with_combinations ? kAllAlerts : kAlertsWithoutCombinations);
+    return scan({list, alert_key(list, after), kAlertsPerScan}, to, visit);
 }
 
 Status AlertIndex::walk_back(const alerts::AlertId& before,
                              const std::function<bool(alerts::Alert&)>& visit) const {
     const Height height = before.place.height;
     const bool is_between_blocks = height.value > 0 && before == alerts::AlertId{{height}};
-    return scan({"a", alert_key(before), kAlertsPerScan, /*backward=*/true},
-                is_between_blocks ? Height{height.value - 1} : height, visit);
+    return scan(
+        {Bytes(kAllAlerts), alert_key(kAllAlerts, before), kAlertsPerScan, /*backward=*/true},
+        is_between_blocks ? Height{height.value - 1} : height, visit);
 }
 
 Status AlertIndex::scan(KvRange range, Height to,
@@ -336,7 +345,11 @@ Status AlertIndex::pass_deadlines(Height from, Height to, TimeMs time) {
 
 void AlertIndex::keep(const std::vector<alerts::Alert>& raised) {
     for (const alerts::Alert& alert : raised) {
-        unwritten_.put(alert_key(alert.id), alerts::encode_alert(alert));
+        const Bytes encoded = alerts::encode_alert(alert);
+        unwritten_.put(alert_key(kAllAlerts, alert.id), encoded);
+        if (alert.rule != alerts::Rule::kCombination) {
+            unwritten_.put(alert_key(kAlertsWithoutCombinations, alert.id), encoded);
+        }
     }
 }
 

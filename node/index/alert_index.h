@@ -36,9 +36,9 @@ class AlertIndex final : public Follower::Index {
     [[nodiscard]] Status check_kept(Height from) const;
     // Visits the alerts after `after` until `visit` returns false. `to` must have been reached. kIo; kTimeout while
     // damaged alerts are rebuilt.
-    Status walk(const alerts::AlertId& after, Height to,
+    Status walk(const alerts::AlertId& after, Height to, bool with_combinations,
                 const std::function<bool(alerts::Alert&)>& visit) const;
-    // The same for the alerts before `before`, newest first.
+    // The same for all alerts before `before`, newest first.
     Status walk_back(const alerts::AlertId& before,
                      const std::function<bool(alerts::Alert&)>& visit) const;
 

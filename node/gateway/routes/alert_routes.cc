@@ -1,4 +1,4 @@
-// Market alerts for supervisors: the report of a period, and the feed that `sanquan watch` follows (docs/reference/journal.md).
+// Market alerts for supervisors: the report of a period, and the feed that `sanquan watch` follows (docs/reference/alerts.md).
 #include <algorithm>
 #include <set>
 
@@ -113,7 +113,8 @@ Result<AlertPage> load_alert_page(const AlertIndex& index, const Call& call,
     std::size_t cited_bytes = 0;
     const HiddenWork hidden(call);
     Status passed;
-    SANQUAN_TRY(index.walk(after, period.to.height, [&](Alert& alert) {
+    const bool with_combinations = query.rule == alerts::Rule::kCombination;
+    SANQUAN_TRY(index.walk(after, period.to.height, with_combinations, [&](Alert& alert) {
         if (!query.may_see(alert)) {
             passed = hidden.pass_over();
             return passed.has_value();
