@@ -1259,6 +1259,7 @@ paths:
         - {name: vat, in: query, description: "The rate in basis points to assume for your income that has none stated", schema: {type: integer, minimum: 0, maximum: 5000}}
         - {name: table, in: query, description: "Only the table with this name", schema: {type: string}}
         - {name: months, in: query, description: "So many months, up to and including that one", schema: {type: integer, minimum: 1, maximum: 24, default: 1}}
+        - {name: part, in: query, description: "Such as 3/20: divides the other parties into twenty parts, and gives the third", schema: {type: string}}
       responses:
         "200": {$ref: "#/components/responses/Tables"}
         "400": {$ref: "#/components/responses/Problem"}

@@ -22,6 +22,9 @@ Result<std::string> books_target(Context& context, const char* route, const Book
     if (query.months > 0) {
         target += "&months=" + std::to_string(query.months);
     }
+    if (!query.part.empty()) {
+        target += "&part=" + client::percent_encode(query.part);
+    }
     if (!query.party.empty()) {
         SANQUAN_TRY_ASSIGN(const std::string party, organisation_named(context, query.party));
         target += "&party=" + client::percent_encode(party);

@@ -20,6 +20,7 @@ struct BooksQuery {
     std::string month = {};
     std::string vat = {};
     std::uint32_t months = 0;
+    std::string part = {};
 };
 
 // --as, --party and --vat.

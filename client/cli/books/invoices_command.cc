@@ -89,7 +89,7 @@ std::string invoices_advice(const Context& context, const api::ListOfInvoiceSumR
                       "column, and run:\n  sanquan invoices record --file {0}{1}\n",
                       "请在税务系统开票，将发票号码填入黄色列，然后执行：\n  sanquan invoices "
                       "record --file {0}{1}\n",
-                      shell_word(flags.out), as);
+                      shell_word(flags.out), flag_with("part", flags.query.part) + as);
 }
 
 // Typed numbers may not be recorded yet, so a new workbook must not wipe them out.
@@ -135,6 +135,10 @@ Status list_invoices(Context& context, InvoicesFlags flags) {
                             "以上为截至 {1} 的 {0} 个月；可用 --months 查看更早的月份。\n",
                             query.months, query.month);
     }
+    if (!query.part.empty()) {
+        text += context.say("This is only part {0}; the other parts have the other customers.\n",
+                            "以上仅为第 {0} 批；其他客户见其余各批。\n", query.part);
+    }
     if (!flags.out.empty()) {
         auto sheets = books::make_sheets(answer, context, Zone());
         books::add_invoice_columns(sheets, context);
@@ -162,6 +166,8 @@ void add_books_commands(Subcommand& app, Context& context) {
          "仅限该月：2026-12 或 上月"},
         {"--months", &flags->query.months, "Months to cover (default: 3, or 1 with --month)",
          "涵盖的月数（默认 3；指定 --month 时为 1）", from_to(1U, 24U)},
+        {"--part", &flags->query.part, "Only one part of very many customers, such as 3/20",
+         "客户很多时只列出其中一批，如 3/20"},
         {"--sales", &flags->shows_sales, "Show each sale with its invoice", "逐笔显示交易及其发票"},
         {"--wide", &flags->is_wide, "Show all columns on the screen", "在屏幕上显示全部列"},
         {"-o,--out", &flags->out, "Save a workbook in which to enter the numbers",

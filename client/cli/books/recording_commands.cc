@@ -35,6 +35,7 @@ struct RecordingFlags {
     std::string as;
     books::TypedInvoice invoice;
     std::string file;
+    std::string part;
     std::string sheet;
     std::string encoding;
     std::vector<std::string> columns;
@@ -107,8 +108,9 @@ Result<api::Tables> load_invoiced_months(Context& context, const RecordingFlags&
     SANQUAN_TRY_ASSIGN(auto ledger, open_ledger(context, flags.as));
     std::vector<api::Tables> parts;
     for (const std::string& month : months) {
-        SANQUAN_TRY_ASSIGN(parts.emplace_back(), load_books(context, ledger, "invoices",
-                                                            {.as = flags.as, .month = month}));
+        SANQUAN_TRY_ASSIGN(parts.emplace_back(),
+                           load_books(context, ledger, "invoices",
+                                      {.as = flags.as, .month = month, .part = flags.part}));
     }
     return books::join_pages(parts);
 }
@@ -329,6 +331,8 @@ void add_record_options(Subcommand& command, RecordingFlags& flags) {
          "该红字发票所冲销的蓝字发票号码", not_with("--file")},
         {"--months", &flags.months, "Months in which to look for the payments",
          "在最近几个月中查找款项", from_to(1U, 24U)},
+        {"--part", &flags.part, "Only this part of the customers, as in `sanquan invoices --part`",
+         "仅限这一批客户，同 `sanquan invoices --part`"},
         {"--skip", &flags.reading.skipped, "Numbers to leave out", "要略过的发票号码",
          only_with("--file")},
         {"--add-lines", &flags.reading.adds_equal_lines,

@@ -21,7 +21,7 @@ void add_books_routes(Router& router, const RouteContextPtr& context) {
                                 book == Book::kStatement ? Reach::kPage : Reach::kWholeState)});
     };
     route("/v1/books/statement", Book::kStatement, {"from", "to", "day", "at"});
-    route("/v1/books/invoices", Book::kInvoices, {"months", "vat", "table", "as_issued"});
+    route("/v1/books/invoices", Book::kInvoices, {"months", "part", "vat", "table", "as_issued"});
     route("/v1/books/month", Book::kMonth, {"vat", "table", "as_issued"});
 }
 

@@ -155,6 +155,17 @@ Status read_books_months(Call& call, accounting::InvoiceQuery& query) {
     return {};
 }
 
+Status read_books_part(const Call& call, accounting::InvoiceQuery& query) {
+    const std::string text = call.parameter("part").value_or("1/1");
+    const auto slash = text.find('/');
+    query.part = parse_whole<std::uint32_t>(text.substr(0, slash)).value_or(0);
+    query.parts = parse_whole<std::uint32_t>(text.substr(slash + 1)).value_or(0);
+    if (slash == std::string::npos || query.part == 0 || query.part > query.parts) {
+        return fail(Code::kBadRequest, "part must name one of several parts, such as 3/20");
+    }
+    return {};
+}
+
 Result<BooksRequest> read_books_request(const LedgerService& ledger, Call call, Book book) {
     BooksRequest request;
     request.book = book;
@@ -168,6 +179,7 @@ Result<BooksRequest> read_books_request(const LedgerService& ledger, Call call, 
         }
     }
     SANQUAN_TRY_ASSIGN(request.query.is_as_issued, read_switch(call, "as_issued"));
+    SANQUAN_TRY(read_books_part(call, request.query));
     SANQUAN_TRY(read_books_page(call, request));
     if (book != Book::kStatement || call.parameter("month")) {
         SANQUAN_TRY(read_books_months(call, request.query));
@@ -279,7 +291,7 @@ std::string kept_books_key(const Call& call, const Viewer& viewer, const BooksRe
     std::string key = viewer.organisation + (viewer.sees_everything ? "+" : "") + call.path + ' ' +
                       std::to_string(request.period.to.height.value) + ' ' +
                       std::to_string(request.query.recorded_until.value);
-    for (const char* name : {"party", "month", "months", "currency", "vat", "as_issued"}) {
+    for (const char* name : {"party", "month", "months", "part", "currency", "vat", "as_issued"}) {
         key.append(" ").append(call.parameter(name).value_or(""));
     }
     return key;

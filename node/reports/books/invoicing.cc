@@ -11,6 +11,7 @@
 #include "contracts/invoices/months.h"
 #include "contracts/market/orders/fixed_terms.h"
 #include "contracts/money/vat.h"
+#include "ledger/base/checksum.h"
 #include "ledger/model/holding_keys.h"
 #include "ledger/model/invoice_keys.h"
 #include "ledger/model/invoice_links.h"
@@ -269,7 +270,17 @@ void Invoicing::find_rate(const Payment& payment, const std::string& issuer, Tim
     }
 }
 
-const Item* Invoicing::keep(Bill& bill, Item item) {
+// All bills between two parties share a part, on every node and in every month, so that refunds find their sales.
+bool Invoicing::is_in_part(const Heading& heading) const {
+    const std::string& other = heading.issuer == source_.party ? heading.customer : heading.issuer;
+    return crc32c(other) % query_.parts == query_.part - 1;
+}
+
+const Item* Invoicing::keep(std::map<Heading, Bill>& bills, const Heading& heading, Item item) {
+    if (!is_in_part(heading)) {
+        return nullptr;
+    }
+    Bill& bill = bills[heading];
     const std::size_t before = bill.items.size();
     item.serial = items_;
     const Item* added = bill.add(std::move(item));
@@ -336,7 +347,7 @@ const Item* Invoicing::add_prepaid(const Payment& payment, const Item* advance, 
     find_rate(payment, payment.seller, {order.placed_ms()}, item);
     const Heading heading{contracts::month_at(item.time), payment.seller, payment.buyer,
                           order.price().currency(), returns};
-    const Item* kept = keep((advance == nullptr ? prepaid_ : bills_)[heading], std::move(item));
+    const Item* kept = keep(advance == nullptr ? prepaid_ : bills_, heading, std::move(item));
     return advance == nullptr ? nullptr : kept;
 }
 
@@ -371,7 +382,7 @@ Result<const Item*> Invoicing::add(const Payment& payment, const journal::Row& r
         find_rate(payment, part.payee, usual_at, item);
         const Heading heading{contracts::month_at(row.time), part.payee, customer, row.currency,
                               part.amount < 0};
-        const Item* added = keep(bills_[heading], std::move(item));
+        const Item* added = keep(bills_, heading, std::move(item));
         own = own == nullptr ? added : own;
     };
     if (advance == nullptr) {
@@ -382,8 +393,9 @@ Result<const Item*> Invoicing::add(const Payment& payment, const journal::Row& r
     }
     if (items_ > kInvoiceItemsMax) {
         return fail(Code::kTooLong,
-                    "more than 500,000 items need an invoice; ask for fewer months, or use "
-                    "`sanquan statement`");
+                    "more than 500,000 items need an invoice; ask for fewer months, or divide the "
+                    "customers with `sanquan invoices --part 1/20`; `sanquan statement --csv` "
+                    "lists every payment");
     }
     return own;
 }
@@ -467,7 +479,9 @@ Status Invoicing::match() {
             const Heading heading{terms.month(), invoice.issuer(), terms.customer(),
                                   terms.total().currency(),
                                   terms.credit_note() && reversed_by(terms).empty()};
-            bills_[heading].recorded.push_back(invoice);
+            if (is_in_part(heading)) {
+                bills_[heading].recorded.push_back(invoice);
+            }
         }));
     }
     // ORDER: a refund's own credit note comes first, and its sale then takes what is netted before any invoice.

@@ -37,7 +37,8 @@ class Invoicing {
   private:
     void find_rate(const Payment& payment, const std::string& issuer, TimeMs usual_at,
                    Item& item) const;
-    const Item* keep(Bill& bill, Item item);
+    [[nodiscard]] bool is_in_part(const Heading& heading) const;
+    const Item* keep(std::map<Heading, Bill>& bills, const Heading& heading, Item item);
     Result<const Item*> find_advance(const Payment& payment);
     const Item* add_prepaid(const Payment& payment, const Item* advance, Item item);
     Result<std::vector<wire::InvoiceRecord>> load_blue_invoices(ByteView prefix) const;

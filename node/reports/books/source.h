@@ -45,6 +45,9 @@ struct InvoiceQuery {
     TimeMs recorded_until{UINT64_MAX};              // keeps the pages of one answer in step
     std::optional<std::uint32_t> assumed_vat = {};  // for the party's income without a stated rate
     bool is_as_issued = false;  // lists prepaid orders, and rounds VAT once for each invoice
+    // The other parties are divided into so many parts, and only one of these counts.
+    std::uint32_t part = 1;
+    std::uint32_t parts = 1;
 };
 
 template <typename Value>
