@@ -6,6 +6,7 @@
 #include "client/lib/lagging_nodes.h"
 #include "client/lib/ledger_client.h"
 #include "client/lib/submit_doubt.h"
+#include "ledger/base/report_time.h"
 #include "ledger/codec/strict_json.h"
 
 namespace sanquan::portal {
@@ -28,6 +29,9 @@ std::chrono::seconds forwarding_timeout(const ServerRequest& request) {
     // Pages poll the status, so its short timeout steers the other requests away from a node that hangs.
     if (request.path() == "/v1/status") {
         return kQuickTimeout;
+    }
+    if (may_be_report(request.target)) {
+        return kReportAnswerTimeMax;
     }
     // A node holds a request for up to a minute while it waits for a block.
     return std::chrono::seconds(request.path().starts_with("/v1/transactions") ? 65 : 30);
