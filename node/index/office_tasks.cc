@@ -3,31 +3,31 @@
 #include <algorithm>
 
 #include "ledger/state/read_meter.h"
-#include "node/reports/subjects/order_tasks.h"
+#include "node/reports/subjects/kept_tasks.h"
 
 namespace sanquan::node {
 namespace {
 
 // BOUND: offices whose tasks stay in memory.
-constexpr std::size_t kOfficeDesksMax = 32;
-// BOUND: with more writes than these in the log, it is cheaper to work out every order again.
-constexpr std::size_t kWritesPerKeptOrder = 64;
+constexpr std::size_t kOfficeDesksMax = 64;
+// BOUND: with more writes than these in the log, it is cheaper to work out every subject again.
+constexpr std::size_t kWritesPerKeptSubject = 64;
 
 }  // namespace
 
 struct OfficeTasks::Desk {
     std::mutex mutex;  // guards what follows
     Height level;
-    reports::subjects::OrderTasks tasks;
+    reports::subjects::KeptTasks tasks;
 };
 
 OfficeTasks::Lease::Lease(const LedgerService& ledger, std::shared_ptr<Desk> desk)
     : ledger_(ledger), desk_(std::move(desk)), lock_(desk_->mutex) {}
 
-reports::subjects::OrderTasks& OfficeTasks::Lease::follow(Height height) {
+reports::subjects::KeptTasks& OfficeTasks::Lease::follow(Height height) {
     const UncountedReads bounded_below;
     Desk& desk = *desk_;
-    const std::size_t writes_max = desk.tasks.size() * kWritesPerKeptOrder;
+    const std::size_t writes_max = desk.tasks.size() * kWritesPerKeptSubject;
     std::size_t read = 0;
     const auto note = [&](Height reached, const StateWrites& writes) {
         for (const auto& write : writes) {

@@ -1,4 +1,4 @@
-// Keeps the tasks from open orders in memory, for the exchanges and supervisors that have lately asked for a page. Thread-safe.
+// Keeps the tasks from open orders and assets in memory, for the offices that have lately asked for a page. Thread-safe.
 //
 // Each page first takes in the blocks since that office's last one, so a node that nobody asks pays nothing.
 #pragma once
@@ -12,7 +12,7 @@
 #include "node/ledger_service.h"
 
 namespace sanquan::reports::subjects {
-class OrderTasks;
+class KeptTasks;
 }
 
 namespace sanquan::node {
@@ -27,7 +27,7 @@ class OfficeTasks {
         Lease(const LedgerService& ledger, std::shared_ptr<Desk> desk);
 
         // The tasks, with the writes up to `height` noted. The caller updates them with the state of that block.
-        reports::subjects::OrderTasks& follow(Height height);
+        reports::subjects::KeptTasks& follow(Height height);
 
       private:
         const LedgerService& ledger_;

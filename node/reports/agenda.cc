@@ -100,6 +100,13 @@ Agenda::Agenda(const Source& from, const Options& options, const TaskQuery* quer
       // One row more than a page shows whether another page follows.
       rows_max_(query == nullptr ? options.top.value_or(kItemsShown) : query->limit + 1) {}
 
+bool Agenda::is_near_or_past(std::uint64_t end_ms) const {
+    if (note_moment && end_ms > horizon_ms_) {
+        note_moment(now_ms + (end_ms - horizon_ms_));
+    }
+    return end_ms <= horizon_ms_;
+}
+
 bool Agenda::is_news(std::uint64_t since_ms) const { return shortfall(since_ms, now_ms) < kNewsMs; }
 
 bool Agenda::fits(const Item& item) const {

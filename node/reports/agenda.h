@@ -50,13 +50,13 @@ struct MarketNotes {
 
 class Agenda;
 
-// Orders whose tasks for the reader are known already, so that a page need not work them out.
-class KeptOrders {
+// Orders and assets whose tasks for the reader are known already, so that a page need not work them out.
+class KnownTasks {
   public:
-    KeptOrders() = default;
-    KeptOrders(const KeptOrders&) = delete;
-    KeptOrders& operator=(const KeptOrders&) = delete;
-    virtual ~KeptOrders() = default;
+    KnownTasks() = default;
+    KnownTasks(const KnownTasks&) = delete;
+    KnownTasks& operator=(const KnownTasks&) = delete;
+    virtual ~KnownTasks() = default;
 
     [[nodiscard]] virtual bool has(const Bytes& key) const = 0;
     // Adds the tasks that the page may show, and counts the others.
@@ -94,7 +94,7 @@ class Agenda {
     [[nodiscard]] bool asks_about(const std::string& party) const {
         return !party.empty() && (party_.empty() || party_ == party);
     }
-    [[nodiscard]] bool is_near_or_past(std::uint64_t end_ms) const { return end_ms <= horizon_ms_; }
+    [[nodiscard]] bool is_near_or_past(std::uint64_t end_ms) const;
     [[nodiscard]] bool ends_soon(std::uint64_t end_ms) const {
         return now_ms < end_ms && is_near_or_past(end_ms);
     }
@@ -121,9 +121,11 @@ class Agenda {
     const std::uint64_t now_ms;
     const wire::GovernanceRecord governance;
     MarketNotes notes;
-    const KeptOrders* kept_orders = nullptr;  // the walk over orders skips these
+    const KnownTasks* known_tasks = nullptr;  // the walks skip their subjects
     // If set, it takes the items in question instead, even those that the reader may not see.
     std::function<void(Duty, const Item&)> divert;
+    // If set, it hears of the moments at which the items may change, as far as no record holds them.
+    std::function<void(std::uint64_t moment_ms)> note_moment;
 
   private:
     using Rows = std::map<TaskPlace, std::vector<Cell>>;
@@ -145,11 +147,13 @@ TaskPlace task_place(Duty duty, const std::string& party, const Item& item, bool
 
 // Certificates, gradings, reviews, objections and grants.
 Status add_asset_duties(Agenda& agenda);
+// The certificate, grading, reviews and provision of one asset.
+Status add_asset_decisions(Agenda& agenda, const std::string& code);
 // The renewals among those items that wait for the reader on one asset, so that `approve` offers what `waiting` lists.
 Result<std::vector<wire::Operation>> due_renewals(const Source& source, const std::string& code);
 // Listings, negotiations and orders.
 Status add_market_duties(Agenda& agenda);
-// One order. subjects/order_tasks.cc must know each deadline that this computes for an office.
+// One order. subjects/kept_tasks.cc must know each deadline that this computes for an office.
 void add_order_duties(Agenda& agenda, const wire::OrderRecord& order);
 // The open complaint about this order or its deposit.
 void add_complaint_duties(Agenda& agenda, const wire::OrderRecord& order);

@@ -74,8 +74,16 @@ struct AssetCase {
         return offices;
     }
 
+    // Other offices may stand in once the time to decide is over.
+    void note_stand_ins(std::uint64_t asked_ms) const {
+        if (agenda.note_moment) {
+            agenda.note_moment(office_deadline(agenda.source, asked_ms).value);
+        }
+    }
+
     void ask_assessors(Duty duty, std::uint64_t asked_ms, const Item& about,
                        const wire::Operation& renewal = {}) const {
+        note_stand_ins(asked_ms);
         const auto may_assess = [&](const contracts::Context& office) {
             return assessor(agenda.state, office, code, asset).passed() ||
                    replaces_silent_office(agenda.state, office, asset, TimeMs{asked_ms});
@@ -170,6 +178,7 @@ struct AssetCase {
         }
         const auto asked = review_asked(agenda.state, agenda.source.context, code, asset, kind);
         if (asked) {
+            note_stand_ins(asked->value);
             first_deadline = office_deadline(agenda.source, asked->value);
         }
         Item about = item(last == nullptr ? first_deadline.value : renewal_deadline_ms(*last),
@@ -281,6 +290,27 @@ struct AssetCase {
     }
 };
 
+// Returns false for an asset that has ended.
+bool add_decisions_on(Agenda& agenda, const std::string& code, wire::AssetRecord& asset,
+                      const Offices& secrecy, const Offices& security) {
+    if (contracts::has_lapsed(agenda.state, TimeMs{agenda.now_ms}, code, asset)) {
+        contracts::resume(asset);
+    }
+    if (contracts::has_ended(asset.status())) {
+        return false;
+    }
+    if (agenda.known_tasks == nullptr || !agenda.known_tasks->has(keys::asset(code))) {
+        const AssetCase matter{agenda, code, asset};
+        matter.add_registration();
+        if (!steps::is_reviewed_in_products(agenda.state, agenda.source.context, code)) {
+            matter.add_reviews(secrecy, security);
+            matter.add_series_approval(secrecy);
+        }
+        matter.add_provision();
+    }
+    return true;
+}
+
 void add_objection(Agenda& agenda, const std::string& path,
                    const wire::ObjectionRecord& objection) {
     const bool is_open =
@@ -355,22 +385,20 @@ Result<std::vector<wire::Operation>> due_renewals(const Source& source, const st
     return renewals;
 }
 
+Status add_asset_decisions(Agenda& agenda, const std::string& code) {
+    SANQUAN_TRY_ASSIGN(const Offices secrecy, agenda.holders_of(wire::SECRECY_AUTHORITY));
+    SANQUAN_TRY_ASSIGN(const Offices security, agenda.holders_of(wire::CYBER_SECURITY_AUTHORITY));
+    wire::AssetRecord asset = contracts::load_asset(agenda.state, code);
+    add_decisions_on(agenda, code, asset, secrecy, security);
+    return {};
+}
+
 Status add_asset_duties(Agenda& agenda) {
     SANQUAN_TRY_ASSIGN(const Offices secrecy, agenda.holders_of(wire::SECRECY_AUTHORITY));
     SANQUAN_TRY_ASSIGN(const Offices security, agenda.holders_of(wire::CYBER_SECURITY_AUTHORITY));
     const auto add_asset = [&](const std::string& code, wire::AssetRecord& asset) {
-        if (contracts::has_lapsed(agenda.state, TimeMs{agenda.now_ms}, code, asset)) {
-            contracts::resume(asset);
-        }
-        if (!contracts::has_ended(asset.status())) {
-            const AssetCase matter{agenda, code, asset};
+        if (add_decisions_on(agenda, code, asset, secrecy, security)) {
             add_copy_notice(agenda, code, asset);
-            matter.add_registration();
-            if (!steps::is_reviewed_in_products(agenda.state, agenda.source.context, code)) {
-                matter.add_reviews(secrecy, security);
-                matter.add_series_approval(secrecy);
-            }
-            matter.add_provision();
         }
     };
     SANQUAN_TRY(agenda.source.each<wire::AssetRecord>("asset/", add_asset));

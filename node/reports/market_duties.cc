@@ -124,7 +124,7 @@ bool cannot_be_completed(const Agenda& agenda, const wire::OrderRecord& order) {
 
 void add_order(Agenda& agenda, const std::string& id, const wire::OrderRecord& order) {
     if (order.status() == wire::SETTLED || order.status() == wire::REFUNDED ||
-        (agenda.kept_orders != nullptr && agenda.kept_orders->has(keys::order(id)))) {
+        (agenda.known_tasks != nullptr && agenda.known_tasks->has(keys::order(id)))) {
         return;
     }
     const auto add = [&](Duty duty, const std::set<std::string>& parties,

@@ -43,11 +43,11 @@ bool leading_group_hears(const ReadView& state, const wire::OrderRecord& order) 
 }
 
 Result<TaskPage> tasks(const Source& source, const Options& options, const TaskQuery& query,
-                       const KeptOrders* kept) {
+                       const KnownTasks* kept) {
     Options own = options;
     own.party = source.reader.organisation;
     Agenda agenda(source, own, &query);
-    agenda.kept_orders = kept;
+    agenda.known_tasks = kept;
     if (kept != nullptr) {
         kept->add_to(agenda, query);
     }

@@ -10,7 +10,7 @@
 
 namespace sanquan::reports {
 
-class KeptOrders;
+class KnownTasks;
 
 struct TaskPage {
     journal::Tables tables;         // as those of `waiting`, with further kinds and fields
@@ -19,7 +19,7 @@ struct TaskPage {
 
 // The source must be the present state, and `kept` must be level with it. Passes on its errors.
 Result<TaskPage> tasks(const Source& source, const Options& options, const TaskQuery& query,
-                       const KeptOrders* kept = nullptr);
+                       const KnownTasks* kept = nullptr);
 
 bool is_task_kind(std::string_view word);
 

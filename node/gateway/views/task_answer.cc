@@ -7,12 +7,14 @@
 
 #include "contracts/rights/rights_query.h"
 #include "ledger/base/number.h"
+#include "ledger/model/state_keys.h"
 #include "ledger/state/read_cache.h"
 #include "node/gateway/views/listing.h"
 #include "node/gateway/views/report_source.h"
 #include "node/gateway/views/table_answer.h"
 #include "node/gateway/views/visible_journal.h"
-#include "node/reports/subjects/order_tasks.h"
+#include "node/index/state_range.h"
+#include "node/reports/subjects/kept_tasks.h"
 #include "node/reports/subjects/selection.h"
 #include "node/reports/tasks.h"
 
@@ -63,8 +65,13 @@ Result<reports::TaskQuery> read_task_query(const Call& call) {
     return query;
 }
 
-bool hears_complaints(const StateSnapshot& state, const std::string& party) {
-    return has_role(state, party, wire::EXCHANGE) || reports::subjects::governs(*state.view, party);
+bool holds_an_office(const LedgerService& ledger, const std::string& party) {
+    const StateSnapshot state = ledger.state();
+    return has_role(state, party, wire::EXCHANGE) ||
+           has_role(state, party, wire::SECRECY_AUTHORITY) ||
+           has_role(state, party, wire::CYBER_SECURITY_AUTHORITY) ||
+           reports::subjects::governs(*state.view, party) ||
+           !read_range(ledger, keys::role(party, wire::SECTOR_AUTHORITY), {}, 1).records.empty();
 }
 
 }  // namespace
@@ -78,7 +85,7 @@ Result<Answer> task_answer(const LedgerService& ledger, Indexes& indexes, const 
     SANQUAN_TRY_ASSIGN(const auto query, read_task_query(call));
     // ORDER: before the state is chosen, so that no other request takes the kept tasks beyond it.
     std::optional<OfficeTasks::Lease> lease;
-    if (hears_complaints(ledger.state(), viewer.organisation)) {
+    if (holds_an_office(ledger, viewer.organisation)) {
         lease.emplace(indexes.office_tasks().lease(viewer.organisation));
     }
     SANQUAN_TRY_ASSIGN(const auto level, indexes.subjects().open_if_sound());
@@ -98,13 +105,13 @@ Result<Answer> task_answer(const LedgerService& ledger, Indexes& indexes, const 
                                 rows,  period.from, make_reader(now.state, viewer)};
     reports::Options own = options;
     own.party = viewer.organisation;
-    reports::subjects::OrderTasks* kept = nullptr;
+    reports::subjects::KeptTasks* kept = nullptr;
     if (lease && level) {
         kept = &lease->follow(now.state.height);
-        SANQUAN_TRY(kept->update(whole, level->read));
+        SANQUAN_TRY(kept->update(whole, own, level->read));
     }
     SANQUAN_TRY_ASSIGN(const auto source,
-                       level ? reports::subjects::narrow(whole, own, level->read, kept != nullptr)
+                       level ? reports::subjects::narrow(whole, own, level->read, kept)
                              : Result<reports::Source>(whole));
     SANQUAN_TRY_ASSIGN(auto page, reports::tasks(source, own, query, kept));
     return table_answer(

@@ -12,9 +12,11 @@
 #include "contracts/rights/content_ties.h"
 #include "ledger/codec/state_asset.pb.h"
 #include "ledger/codec/state_party.pb.h"
+#include "ledger/model/escrow_keys.h"
 #include "ledger/model/state_keys.h"
 #include "node/reports/erasure.h"
 #include "node/reports/subjects/filing.h"
+#include "node/reports/subjects/kept_tasks.h"
 #include "node/reports/subjects/page_filing.h"
 #include "node/reports/task_query.h"
 
@@ -28,20 +30,22 @@ constexpr std::size_t kOwnDealsMax = 2'000;
 
 class Selection {
   public:
-    Selection(const Source& whole, const Options& options, const ReadEntries& read)
+    Selection(const Source& whole, const Options& options, const ReadEntries& read,
+              const KeptTasks* kept)
         : whole_(whole),
           party_(options.party),
           read_(read),
+          kept_(kept),
           outlook_{whole.context.time.value,
                    task_horizon_ms(whole.context.time.value, options.within_days)} {}
 
-    Result<SelectedKeys> gather(bool has_order_tasks) && {
+    Result<SelectedKeys> gather() && {
         const bool is_governor = governs(whole_.state, party_);
         if (party_.empty()) {
             // ORDER: first, while the lists are only those that the reader's own lead to.
             SANQUAN_TRY_ASSIGN(const bool has_own, note_readers_deals());
             note(has_own ? Bytes() : list(Shelf::kDeals));
-        } else if (!has_order_tasks) {
+        } else if (kept_ == nullptr) {
             note(list(Shelf::kVenue, party_) + (is_governor ? list(Shelf::kComplaints) : Bytes()));
         }
         note(list(Shelf::kEverybody));
@@ -52,7 +56,9 @@ class Selection {
         }
         SANQUAN_TRY(follow());
         if (lists_.contains(list(Shelf::kOffices))) {
-            note_security_reviews();
+            for (const Bytes& name : security_review_lists(whole_)) {
+                note(name);
+            }
         }
         SANQUAN_TRY_ASSIGN(const bool has_withdrawal, note_a_withdrawal());
         SANQUAN_TRY(has_withdrawal ? note_copies() : Status());
@@ -134,23 +140,20 @@ class Selection {
     }
 
     Status follow() {
+        // Statements have duties of their own, which are not kept.
+        const ReadEntries read = [&](const Bytes& name, const Bytes& after, std::size_t limit) {
+            const bool is_kept = kept_ != nullptr && kept_->covers(name);
+            return read_(is_kept ? place_in(name, {}) + "statement/" : name, after, limit);
+        };
         while (!unread_.empty()) {
             const Bytes& name = *unread_.back();
             unread_.pop_back();
-            SANQUAN_TRY(visit_current(read_, name, outlook_, [&](ByteView record, ByteView leads) {
+            SANQUAN_TRY(visit_current(read, name, outlook_, [&](ByteView record, ByteView leads) {
                 keys_.emplace(record);
                 note(leads);
             }));
         }
         return {};
-    }
-
-    void note_security_reviews() {
-        for (std::uint64_t level = contracts::parameter(whole_.state, whole_.context,
-                                                        contracts::Parameter::kSecurityReviewLevel);
-             level < static_cast<std::uint64_t>(wire::CORE); ++level) {
-            note(list(Shelf::kUnreviewed, std::to_string(level)));
-        }
     }
 
     // The duties look for copies to delete once they have met any withdrawal that stands.
@@ -191,6 +194,7 @@ class Selection {
     const Source& whole_;
     const std::string& party_;
     const ReadEntries& read_;
+    const KeptTasks* kept_;
     Outlook outlook_;
     SelectedKeys keys_;
     std::set<Bytes> lists_;
@@ -219,6 +223,16 @@ Source with_only(const Source& whole, SelectedKeys gathered) {
 
 }  // namespace
 
+std::set<Bytes> security_review_lists(const Source& source) {
+    std::set<Bytes> names;
+    for (std::uint64_t level = contracts::parameter(source.state, source.context,
+                                                    contracts::Parameter::kSecurityReviewLevel);
+         level < static_cast<std::uint64_t>(wire::CORE); ++level) {
+        names.insert(list(Shelf::kUnreviewed, std::to_string(level)));
+    }
+    return names;
+}
+
 bool governs(const ReadView& state, const std::string& party) {
     const auto governance =
         contracts::peek_existing<wire::GovernanceRecord>(state, keys::governance());
@@ -227,9 +241,8 @@ bool governs(const ReadView& state, const std::string& party) {
 }
 
 Result<Source> narrow(const Source& whole, const Options& options, const ReadEntries& read,
-                      bool has_order_tasks) {
-    SANQUAN_TRY_ASSIGN(SelectedKeys gathered,
-                       Selection(whole, options, read).gather(has_order_tasks));
+                      const KeptTasks* kept) {
+    SANQUAN_TRY_ASSIGN(SelectedKeys gathered, Selection(whole, options, read, kept).gather());
     return with_only(whole, std::move(gathered));
 }
 

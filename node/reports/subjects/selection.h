@@ -1,6 +1,7 @@
 // Narrows the scans of `waiting` and `due` to the records that can cause a task. Called by the gateway; pure.
 #pragma once
 
+#include <set>
 #include <string>
 #include <vector>
 
@@ -9,6 +10,11 @@
 #include "node/reports/subjects/lists.h"
 
 namespace sanquan::reports::subjects {
+
+class KeptTasks;
+
+// The lists of the assets that lack a security review, at the levels that need one.
+std::set<Bytes> security_review_lists(const Source& source);
 
 // Whether the party is the informatisation authority or in the leading group, who may have to hear any complaint.
 bool governs(const ReadView& state, const std::string& party);
@@ -21,9 +27,9 @@ inline bool awaits_venue(const wire::OrderRecord& order) {
 
 // A source that gives the same tasks as `whole` for the party of `options`, or for everybody if it names none.
 // `read` must have at least the entries of that state. Passes on the errors of both.
-// With `has_order_tasks`, it need not have the orders that OrderTasks keeps.
+// It need not have the subjects of `kept`, which must be level with `whole` and `options`.
 Result<Source> narrow(const Source& whole, const Options& options, const ReadEntries& read,
-                      bool has_order_tasks = false);
+                      const KeptTasks* kept = nullptr);
 
 // A source that has only the grants and the delivered orders of these assets, which is all that `owed_deletions` needs.
 Result<Source> narrow_to_holders(const Source& whole, const std::vector<std::string>& assets,

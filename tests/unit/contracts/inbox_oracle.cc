@@ -111,15 +111,22 @@ std::string InboxOracle::compare(const reports::Source& whole, const reports::Op
     if (!odd.empty() || options.party.empty()) {
         return odd;
     }
-    reports::subjects::OrderTasks& kept = kept_[options.party];
-    SANQUAN_ASSERT(kept.update(whole, read).has_value());
-    if (kept.size() == 0 &&
-        !holds_role(whole.state, whole.context, options.party, wire::EXCHANGE)) {
-        return {};
+    // A new horizon drops the kept assets, so one of the two stays with its horizon.
+    for (const std::string& days :
+         {std::string(), std::to_string(options.within_days.value_or(0))}) {
+        reports::subjects::KeptTasks& kept = kept_[options.party + ' ' + days];
+        SANQUAN_ASSERT(kept.update(whole, options, read).has_value());
+        if (kept.size() == 0 && !kept.covers_any() &&
+            !holds_role(whole.state, whole.context, options.party, wire::EXCHANGE)) {
+            continue;
+        }
+        const auto rest = *reports::subjects::narrow(whole, options, read, &kept);
+        odd = odd_task(expected, reports::tasks(rest, options, all, &kept)->tables);
+        if (!odd.empty()) {
+            return ", with kept tasks," + odd;
+        }
     }
-    const auto rest = *reports::subjects::narrow(whole, options, read, /*has_order_tasks=*/true);
-    odd = odd_task(expected, reports::tasks(rest, options, all, &kept)->tables);
-    return odd.empty() ? odd : ", with kept orders," + odd;
+    return {};
 }
 
 std::string InboxOracle::difference(const Overlay& state, const Chain& chain, Height height,

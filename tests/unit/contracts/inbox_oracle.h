@@ -9,8 +9,8 @@
 
 #include "contracts/core/contract.h"
 #include "ledger/state/overlay.h"
+#include "node/reports/subjects/kept_tasks.h"
 #include "node/reports/subjects/lists.h"
-#include "node/reports/subjects/order_tasks.h"
 
 namespace sanquan::contracts::testing {
 
@@ -35,7 +35,7 @@ class InboxOracle {
                         const reports::subjects::ReadEntries& read);
 
     std::map<Bytes, Filed> filed_;
-    std::map<std::string, reports::subjects::OrderTasks> kept_;  // by party
+    std::map<std::string, reports::subjects::KeptTasks> kept_;  // by party and horizon
     reports::subjects::Entries entries_;
     std::set<std::string> kinds_;
     std::size_t calls_ = 0;
