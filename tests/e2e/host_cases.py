@@ -187,6 +187,15 @@ def sells_a_series(stall: Stall) -> str:
     return str(asset)
 
 
+def warns_of_an_unhosted_edition(stall: Stall, series: str) -> None:
+    Hosted(stall, stall.owner, 100).choose_host()  # The seller keeps its host for another asset.
+    stall.play.do(stall.owner, "end_hosting", asset=series)
+    file = stall.network.directory / "late-rain.csv"
+    file.write_text("day,rain\n9,3\n")
+    said = stall.play.cli("publish", series, str(file), "--as", stall.owner).stderr
+    expect(f"the seller hears that no buyer can get the edition: {said}", "cannot download this edition" in said)
+
+
 def comes_back_from_a_backup(stall: Stall, host: Service, asset: str, in_store: Hosted) -> None:
     """The folder lacks an earlier edition, and all notes about a salted object."""
     def desk(party: str) -> str:
@@ -274,6 +283,7 @@ def host_for_sellers(bin_dir: str) -> None:
             host.start()
             wait_for("only one seller's files stay", lambda: [one.name for one in (stall.folder / "hosted").iterdir()] == [stall.owner])
             expect("the object is deleted too", not any(second.seller in name for name in store.objects))
+            warns_of_an_unhosted_edition(stall, series)
 
 
 CASES = [host_for_sellers]

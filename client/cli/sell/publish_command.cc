@@ -21,6 +21,7 @@
 #include "client/support/visible.h"
 #include "client/trade/publish/publishing.h"
 #include "client/trade/publish/seller_ledger.h"
+#include "client/trade/publish/uploading.h"
 #include "client/trade/sell/sale_records.h"
 
 namespace sanquan::cli {
@@ -293,11 +294,29 @@ const char* publish_outcome_word(PublishOutcome outcome) {
     return "not-signed";
 }
 
+// A seller has one address. Once that is a host's, buyers ask the host for every asset of that seller.
+void warn_if_not_hosted(Context& context, const PublishFlags& flags,
+                        const trade::SellerLedger& seller) {
+    if (const auto link = trade::HostLink::find(context, seller, flags.request.asset);
+        link && !*link) {
+        context.warn(context.say(
+            "Your buyers cannot download this edition, because your host does not keep this asset. "
+            "`sanquan serve upload {0}{1}` says how to send it there.",
+            "代存方未保存此资产，贵方的买方无法下载本期数据。执行 `sanquan serve upload {0}{1}` "
+            "可查看上传方法。",
+            shell_word(flags.request.asset), flag_with("as", flags.as)));
+    }
+}
+
 // The copy helps only the service that runs from this folder.
 void warn_of_other_service(Context& context, const PublishFlags& flags,
                            const trade::SellerLedger& seller) {
     const auto service = seller::load_published_service(context, flags.as);
-    if (!service || !service->host.empty() || seller::has_service_keys(seller.folder, *service)) {
+    if (service && !service->host.empty()) {
+        warn_if_not_hosted(context, flags, seller);
+        return;
+    }
+    if (!service || seller::has_service_keys(seller.folder, *service)) {
         return;
     }
     context.warn(
