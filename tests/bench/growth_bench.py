@@ -235,7 +235,9 @@ def build(options: argparse.Namespace, deals: int) -> pathlib.Path:
     note(f"Building {deals:,} deals in {unfinished}")
     with KeptNetwork(options.programs, unfinished) as network:
         network.start()
-        LargeMarket(network, options.parties).grow(deals, lambda done: note(f"  {done:,} deals"))
+        market = LargeMarket(network, options.parties)
+        market.grow(deals, lambda done: note(f"  {done:,} deals"))
+        Side(market).wait_for_indexes()  # Otherwise a larger market that grows from this one would repeat the work.
     return unfinished.rename(folder)
 
 

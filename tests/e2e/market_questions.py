@@ -9,7 +9,7 @@ from network import Network, expect, wait_for
 from openapi import Document
 
 READERS = {"member": SMALL, "exchange": EX, "regulator": AUDITOR}
-PATIENCE_SECONDS = 900
+PATIENCE_SECONDS = 3600  # Indexing a million deals takes most of it on a slow machine.
 PAGE = "limit=20"
 
 # Routes that are asked as they stand, and those that are asked for one page. {code} is an asset of the small member.
