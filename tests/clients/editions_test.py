@@ -58,6 +58,8 @@ class Ledger(sanquan.AsyncClient):
             return STAMP | {"holdings": [{"asset": "A", "licences": licences}]}
         if path == "/v1/assets/A":
             return {"asset": {"source_class": "PERSONAL_DATA"}}
+        if path.startswith("/v1/services/"):
+            return {"service": None}
         if path.endswith("/inspections"):
             return STAMP
         if path == "/v1/access":
