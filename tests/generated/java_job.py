@@ -40,7 +40,7 @@ def join(example: Example) -> None:
     (example.folder / "key.json").write_text(example.run("key", *JOB, "own.pem", says="has the id"))
     example.run("journal", *JOB, "own.pem", code=2, says="is not registered")
     example.script.run("team", "add", "key.json", "--label", "Java", "--may", "spend", "--daily", "10.00:CNY", *BUYER)
-    subprocess.run(["bash", "-ec", block(README, "Let sanquan use that key")], cwd=example.folder, check=True)
+    subprocess.run(["bash", "-ec", block(README, "Give that key to the command line")], cwd=example.folder, check=True)
 
 
 def trade(example: Example, asset: str, listing: str) -> str:
