@@ -32,11 +32,6 @@ def sell_twice(trade: Trade) -> None:
     sale = trade.sell("rain.csv", "--title", TITLE, "--vat", "6%", "--fee", "3%", "--tax", "informatisation-authority:600")
     trade.serve()
     first = trade.answer(BUYER, "buy", sale["listing"], "-o", "first.csv", "--reference", "0017")["order"]
-    whole, *parts = (trade.answer(SELLER, "invoices", "--month", month, "--part", part)["tables"] for part in ("1/1", "1/3", "2/3", "3/3"))
-    for table, *pieces in zip(whole, *parts, strict=True):
-        rows = [row for piece in pieces for row in piece["rows"]]
-        expect(f"the parts hold each row once: {table} and {rows}", sorted(map(str, rows)) == sorted(map(str, table["rows"])))
-    trade.refused("BAD_REQUEST", SELLER, "invoices", "record", "--file", file, "--part", "4/3")
     for signed in (["vat"], []):
         changed = trade.answer(SELLER, "sell", "rain.csv", "--vat", "13% extra")
         expect(f"a new rate keeps the listing: {changed}", (changed["listing"], changed["signed"]) == (sale["listing"], signed))
@@ -57,6 +52,11 @@ def reissue_invoice(trade: Trade, month: str) -> None:
         expect(f"the list is recorded once: {done}", (done["recorded"], done["voided"], done["outside"]) == (count, [], ["00000004"]))
     tables = {one["name"]: one["rows"] for one in trade.answer(BUYER, "invoices", "--month", month)["tables"]}
     expect(f"only the new invoice counts: {tables}", columns(tables["to_receive"], "status", "invoices")[0] == ("invoiced", ["00000003"]))
+    whole, *parts = (trade.answer(SELLER, "invoices", "--month", month, "--part", part)["tables"] for part in ("1/1", "1/3", "2/3", "3/3"))
+    for table, *pieces in zip(whole, *parts, strict=True):
+        rows = [row for piece in pieces for row in piece["rows"]]
+        expect(f"the parts hold each row once: {table} and {rows}", sorted(map(str, rows)) == sorted(map(str, table["rows"])))
+    trade.refused("BAD_REQUEST", SELLER, "invoices", "record", "--file", file, "--part", "4/3")
     for signed in (["vat"], []):
         expect("an exemption is stated once", trade.answer(SELLER, "sell", "rain.csv", "--vat", "免税")["signed"] == signed)
 
