@@ -62,7 +62,7 @@ class Nights(unittest.TestCase):
         rows = [row for resource in package.resources for row in resource.read_rows()]
         self.assertEqual([tuple(float(cell) if isinstance(cell, Decimal) else cell for cell in row.to_list()) for row in rows], expected)
         self.assertEqual([error for row in rows for error in row.errors], [])
-        listing, reading = re.findall(r'duckdb\.sql\("+(.*?)"+\)', examples("docs/integrate/tables.md", "python"), re.DOTALL)
+        listing, reading, _ = re.findall(r'duckdb\.sql\("+(.*?)"+\)', examples("docs/integrate/tables.md", "python"), re.DOTALL)
         duckdb.sql(listing.replace("rain/", f"{folder}/"))
         self.assertEqual(duckdb.sql(reading).fetchall(), expected)
 
