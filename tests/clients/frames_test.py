@@ -33,7 +33,7 @@ class TableLedger(Ledger):
         self.files[number] = content
         self.all[number] = raw_edition(number, content=digest, date=f"2020-01-{day:02}", dated_ms=day, **about)
         if types:
-            columns = [{"name": name, "type": kind} for name, kind in types.items()]
+            columns = [{"name": name, "type": kind, "empty": 0} for name, kind in types.items()]
             self.inspections[digest] = {"seller": {"result": {"rows": rows, "columns": columns, "layout": dict(layout)}}}
 
     async def get(self, path: str, /, **query: Any) -> Any:

@@ -122,6 +122,6 @@ def load_layout(file: BinaryIO, told: answers.FileInspections | None) -> FileLay
         return FileLayout("")
     fields = _fields_of([row for _, _, row in above[titles:]], width, columns, bool(signed))
     rules = _cell_rules(stated.get("schema", ""), [field["name"] for field in fields])
-    blank = [one["name"] for one in columns if signed and one.get("empty") == signed["rows"]]
+    blank = [one["name"] for one in columns if signed and one["empty"] == signed["rows"]]
     return FileLayout("csv", bool(signed), encoding, delimiter, quoting, [number for number, _, _ in above[titles:]],
                       above[-1][1] if above else 0, [field | rule for field, rule in zip(fields, rules, strict=True)], blank)
