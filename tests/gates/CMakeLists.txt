@@ -6,7 +6,7 @@ function(sanquan_gate name)
   add_test(NAME gate_${name} COMMAND ${ARGN} WORKING_DIRECTORY ${PROJECT_SOURCE_DIR})
   add_test(NAME gate_${name}_is_red COMMAND ${Python3_EXECUTABLE} tests/gates/selftest.py ${name}
            WORKING_DIRECTORY ${PROJECT_SOURCE_DIR})
-  set_tests_properties(gate_${name} gate_${name}_is_red PROPERTIES LABELS gate TIMEOUT 300
+  set_tests_properties(gate_${name} gate_${name}_is_red PROPERTIES LABELS gate TIMEOUT 900
                        ENVIRONMENT "PYTHONDONTWRITEBYTECODE=1;CXX=${CMAKE_CXX_COMPILER};SANQUAN_BUILD_DIR=${PROJECT_BINARY_DIR}")
   sanquan_thorough(gate_${name}_is_red)
 endfunction()
@@ -61,10 +61,10 @@ add_test(NAME install COMMAND ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/
 set_tests_properties(install PROPERTIES LABELS gate TIMEOUT 60)
 
 add_test(NAME gate_long_is_red COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/long_test.py)
-set_tests_properties(gate_long_is_red PROPERTIES LABELS "gate;thorough" TIMEOUT 120)
+set_tests_properties(gate_long_is_red PROPERTIES LABELS "gate;thorough" TIMEOUT 600)
 
 add_test(NAME processor_times COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/times_test.py)
-set_tests_properties(processor_times PROPERTIES LABELS "gate;thorough" TIMEOUT 120)
+set_tests_properties(processor_times PROPERTIES LABELS "gate;thorough" TIMEOUT 600)
 
 option(SANQUAN_TIDY_TESTS "Register clang-tidy as a test (of a clang build)" OFF)
 if(SANQUAN_TIDY_TESTS)

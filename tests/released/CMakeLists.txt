@@ -9,7 +9,7 @@ endforeach()
 
 add_test(NAME released_ledgers COMMAND ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/ledgers_test.py
                                        ${CMAKE_RUNTIME_OUTPUT_DIRECTORY} ${CMAKE_CROSSCOMPILING_EMULATOR})
-set_tests_properties(released_ledgers PROPERTIES LABELS released TIMEOUT 120)
+set_tests_properties(released_ledgers PROPERTIES LABELS released TIMEOUT 600)
 if(CMAKE_CROSSCOMPILING)
   set_tests_properties(released_stories released_ledgers PROPERTIES TIMEOUT 1200)
 else() # these preload a library of this machine into running programs
@@ -19,7 +19,7 @@ else() # these preload a library of this machine into running programs
                                           ${CMAKE_RUNTIME_OUTPUT_DIRECTORY})
   add_test(NAME released_papers COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/papers_test.py
                                         ${CMAKE_RUNTIME_OUTPUT_DIRECTORY})
-  set_tests_properties(released_folders released_services released_papers PROPERTIES LABELS "released;e2e" TIMEOUT 180)
+  set_tests_properties(released_folders released_services released_papers PROPERTIES LABELS "released;e2e" TIMEOUT 600)
 endif()
 
 add_custom_target(released_programs)

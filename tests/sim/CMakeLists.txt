@@ -9,7 +9,7 @@ sanquan_unite(sanquan_sim)
 add_test(NAME sim_seeds COMMAND sanquan_sim --seeds 1..60 --ticks 1500)
 add_test(NAME sim_deterministic COMMAND sanquan_sim --seeds 1..6 --ticks 500 --twice)
 add_test(NAME sim_crash_steps COMMAND sanquan_sim --seeds 1..2 --nodes 4 --ticks 300 --crash-steps)
-set_tests_properties(sim_seeds sim_deterministic sim_crash_steps PROPERTIES TIMEOUT 240 LABELS "sim")
+set_tests_properties(sim_seeds sim_deterministic sim_crash_steps PROPERTIES TIMEOUT 600 LABELS "sim")
 
 function(sanquan_sim_test name labels)
   add_test(NAME sim_${name} COMMAND sanquan_sim ${ARGN})

@@ -19,7 +19,7 @@ sanquan_test(unit_party_contracts IN ledger_test/contracts SOURCES party_table_t
 sanquan_test(unit_market_contracts IN ledger_test/contracts SOURCES market_*_test.cc strangers_test.cc whole_state_test.cc LABELS unit)
 sanquan_test(unit_reports IN ledger_test/contracts SOURCES books_test.cc reports_test.cc LABELS unit)
 sanquan_test(unit_policy_set IN ledger_test/contracts SOURCES policy_set_test.cc LABELS unit)
-sanquan_test(unit_guarantees IN ledger_test/contracts LABELS unit TIMEOUT 600
+sanquan_test(unit_guarantees IN ledger_test/contracts LABELS unit
              SOURCES agreement_test.cc bank_test.cc gate_test.cc guarantees_test.cc meters_test.cc paid_once_test.cc rule_rows_test.cc statements_test.cc)
 sanquan_test(planted_abuses IN ledger_test/planted SOURCES planted_*_test.cc LABELS unit thorough TIMEOUT 900)
 sanquan_test(unit_apply_block IN ledger_test/contracts SOURCES . LABELS unit)
