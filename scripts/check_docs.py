@@ -29,6 +29,7 @@ OUR_COMMANDS = ("./check", "./demo", "scripts/", "sanquan", "sanquan-node", "net
                 "tests/")
 _SUFFIX = re.compile(r"\.(?:h|cc|md|sh|py|json|proto|toml|def|cmake|table|txt|yaml|js|html|service)$")
 _PATH = re.compile(r"^\.?[\w.*{},+-]+(?:/[\w.*{},+-]+)*/?$")
+_IDENTIFIER = re.compile(r"[A-Za-z_]\w*")
 _WORD = re.compile(r"^~?[A-Za-z_]\w*(?:::~?\w+)*(?:\(\))?$")
 
 
@@ -43,21 +44,24 @@ class Tree:
                 folder = posixpath.dirname(folder)
                 self.folders.add(folder)
         self.base_names = {posixpath.basename(name) for name in self.files}
-        self.identifiers, self.flags = set(), set()
-        self.program_words = set()  # identifiers of sources that are no document themselves
+        self.flags = set()
+        # No name holds a blank, and most of what stands between blanks repeats, so each such piece is searched once.
+        program_pieces, other_pieces = set(), set()
         for name in self.files:
             if name.endswith(SOURCES) and not name.startswith(EXEMPT):
                 text = read(root, name)
-                words = re.findall(r"[A-Za-z_]\w*", text)
-                self.identifiers.update(words)
-                if name.endswith((".h", ".cc", ".def", ".proto")):
-                    self.program_words.update(words)
+                pieces = program_pieces if name.endswith((".h", ".cc", ".def", ".proto")) else other_pieces
+                pieces.update(text.split())
                 self.flags.update(re.findall(r"--[a-z][a-z0-9-]+", text))
                 if name.startswith("client/cli/operations/"):  # their tables declare flags without the dashes
                     self.flags.update(f"--{flag}" for flag in re.findall(r'{\s*"([a-z0-9-]+)",\s*"[^"]*",\s*\w+::k', text))
+        self.program_words = set(_IDENTIFIER.findall(" ".join(program_pieces)))  # of sources that are no document themselves
+        self.identifiers = self.program_words.union(_IDENTIFIER.findall(" ".join(other_pieces)))
 
     def has_path(self, path, folder):
         path = path.rstrip("/")
+        if path in self.files:
+            return True
         for candidate in (path, posixpath.normpath(posixpath.join(folder, path))):
             if candidate in self.files or candidate in self.folders:
                 return True
@@ -150,18 +154,22 @@ def check_document(root, name, tree, words, problems):
 _REFERENCE = re.compile(r"(?<![\w./-])((?:" + "|".join(re.escape(top) for top in TOP) + r")[\w./-]*\w\.(?:md|h|cc|sh|py|proto|json|yaml))\b")
 
 
+def references_in(text: str) -> list[tuple[int, str]]:
+    """(line, path) of each reference. The search is slow, so it skips the lines that cannot hold one."""
+    return [(number, target) for number, line in enumerate(text.split("\n"), 1) if "/" in line and "." in line
+            for target in _REFERENCE.findall(line)]
+
+
 def check_references(root, tree, problems):
     for name in sorted(tree.files):
         if not name.endswith((".h", ".cc", ".proto", ".py", ".sh", "CMakeLists.txt", ".cmake")) or name.startswith(EXEMPT):
             continue
-        text = read(root, name)
-        for match in _REFERENCE.finditer(text):
-            target = match.group(1)
+        for number, target in references_in(read(root, name)):
             known = target.replace(".pb.h", ".proto") if target.endswith(".pb.h") else target
             if target.startswith("client/api/") and target.endswith(".h") and target not in tree.files:  # generated views
                 known = API if target == "client/api/answers.h" else target.removesuffix(".h") + ".yaml"
             if not tree.has_path(known, ""):
-                problems.append(f"{name}:{line_of(text, match.start())}: names {target}, which does not exist")
+                problems.append(f"{name}:{number}: names {target}, which does not exist")
 
 
 API = "docs/openapi.yaml"
@@ -237,9 +245,9 @@ def check_api(root, tree, words, problems):
         problem = judge_span(match.group(1), "docs", tree, words)
         if problem:
             problems.append(f"{API}:{line_of(text, match.start())}: {problem}")
-    for match in _REFERENCE.finditer(text):
-        if not tree.has_path(match.group(1), ""):
-            problems.append(f"{API}:{line_of(text, match.start())}: names {match.group(1)}, which does not exist")
+    for number, target in references_in(text):
+        if not tree.has_path(target, ""):
+            problems.append(f"{API}:{number}: names {target}, which does not exist")
 
 
 def folders_with_readme(tree):

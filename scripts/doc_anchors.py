@@ -1,6 +1,7 @@
 """Finds links to a heading that does not exist. check_docs.py calls this, and itself reports links to missing files."""
 
 import collections
+import functools
 import pathlib
 import posixpath
 import re
@@ -13,11 +14,13 @@ _HEADING = re.compile(r"^#{1,6} +(.+?) *$", re.MULTILINE)
 _LINK_WITH_ANCHOR = re.compile(r"\]\(([^)\s#]*)#([^)\s]*)\)")
 
 
+@functools.cache
 def read_prose(root: pathlib.Path, name: str) -> str:
     """Blanks the fenced blocks, where a shell comment looks like a heading. Line numbers stay."""
     return _FENCE.sub(lambda block: "\n" * block[0].count("\n"), read(root, name))
 
 
+@functools.cache
 def anchors_of(prose: str) -> set[str]:
     """Follows GitHub: lower case, no punctuation, a hyphen for each blank, and a number after a repeated heading."""
     seen: collections.Counter[str] = collections.Counter()

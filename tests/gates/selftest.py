@@ -38,6 +38,35 @@ def copy_tree(target, small):
             shutil.copy2(ROOT / name, target / name)
 
 
+def copy_documents(target: pathlib.Path) -> None:
+    """Copies the API's description and routes. The files that it or a violation names are there, but empty."""
+    garden = Garden(target)
+    document = (ROOT / "docs/openapi.yaml").read_text(encoding="utf-8")
+    named = set(re.findall(r"[\w.-]+\.\w+", document))
+    for name in tree_files(ROOT):
+        if name in ("docs/openapi.yaml", "scripts/docs_words.json", "tests/gates/selftest.py"):
+            shutil.copy2(ROOT / name, garden.remember(name))
+        elif name.endswith("_routes.cc"):
+            garden.write(name, re.sub(r"(?m)^ *(#include|//).*", "", (ROOT / name).read_text(encoding="utf-8")))
+        elif name.startswith(("check", "scripts/", "ledger/base/", "node/catchup/")) or name.rpartition("/")[2] in {"README.md", *named}:
+            garden.write(name, "")
+            shutil.copymode(ROOT / name, target / name)
+    garden.write("node/words.def", " ".join(set(re.findall(r"[\w-]+", document))))  # stands for the sources of the API
+
+
+def copy_build_files(target: pathlib.Path) -> None:
+    """Copies the include policy and the CMake targets. The headers that a violation names are there, but empty."""
+    garden = Garden(target)
+    for name in tree_files(ROOT, ("CMakeLists.txt", "include_policy.json")):
+        shutil.copy2(ROOT / name, garden.remember(name))
+    for name in ("contracts/core/contract.h", "ledger/base/bytes.h", "node/mempool/tx_pool.h"):
+        garden.write(name, "")
+
+
+# On the whole tree, these gates would take seconds for each violation. Each must accept its small tree before anything is planted.
+SMALL_TREES = {"docs": copy_documents, "commands": copy_documents, "includes": copy_build_files}
+
+
 class Garden:
     """A copy of the tree in which violations are planted and pulled out again."""
 
@@ -463,7 +492,14 @@ def main():
         command, cases = GATES[gate]
         with tempfile.TemporaryDirectory() as folder:
             tree = pathlib.Path(folder)
-            copy_tree(tree, small=gate in ("nondet", "format", "shell", "python"))
+            if gate in SMALL_TREES:
+                SMALL_TREES[gate](tree)
+                command = [sys.executable, str(ROOT / command[1]), *command[2:]]
+                code, output = run(command, tree)
+                if code != 0:
+                    sys.exit(f"the gate is red before anything is planted:\n{output}")
+            else:
+                copy_tree(tree, small=gate in ("nondet", "format", "shell", "python", "size"))
             garden = Garden(tree)
             for what, plant, wanted in cases:
                 plant(garden)
