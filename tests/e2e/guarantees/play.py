@@ -6,7 +6,7 @@ import json
 import shlex
 import time
 
-from network import Failure, expect, wait_for
+from network import POLL_SECONDS, Failure, expect, wait_for
 
 IA, SA, KA = "X-INFORMATISATION-AUTHORITY", "X-SECTOR-AUTHORITY", "X-SECRECY-AUTHORITY"
 EX, BANK, AUDITOR = "X-DATA-EXCHANGE", "X-SETTLEMENT-BANK", "X-REGULATOR"
@@ -82,7 +82,9 @@ class Play:
         def due():
             result = self.attempt(signers, operation, **fields)
             return None if result["code"] == early else result
-        result = wait_for(f"{operation} is no longer {early}", due, 60)
+        # Each attempt costs a process and a block. Other steps have deadlines, but a certificate cannot come too late.
+        poll_seconds = 1 if early == "NOTICE_OPEN" else POLL_SECONDS
+        result = wait_for(f"{operation} is no longer {early}", due, 60, poll_seconds)
         expect(f"{operation} {fields} is accepted: {result}", result["code"] == "OK")
         return result.get("subject")
 
