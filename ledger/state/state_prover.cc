@@ -40,6 +40,17 @@ Result<std::unique_ptr<OwnedEntry>> load_past(const LogBytes& log, std::uint64_t
     return loaded;
 }
 
+// The key's present value, if it was set no later than `at`. That is true of most records that a long report reads, and
+// spares them the search through the deletions. A failed read is left to that search, which reports it.
+std::optional<Bytes> value_unchanged_since(const StateBase& base, ByteView key,
+                                           std::optional<StatePlaceInLog> present, Height at) {
+    if (!present) {
+        return std::nullopt;
+    }
+    auto stored = base.entry_cache().load(base.log(), key, present->offset);
+    return stored && stored->since <= at ? std::optional(std::move(stored->value)) : std::nullopt;
+}
+
 std::shared_ptr<const TwigTree> make_tree(const StateHasher& hasher, std::vector<Digest> leaves) {
     auto tree = std::make_shared<TwigTree>();
     leaves.resize(kTwigEntries);
@@ -317,6 +328,13 @@ Result<Bytes> StateProver::absent_at(ByteView key, Height at) const {
 
 Result<std::optional<Bytes>> StateProver::value_at(ByteView key, Height at) const {
     SANQUAN_TRY(check_height(at));
+    std::shared_lock lock(base().mutex());
+    const auto present = ChainView(version_).find(key);
+    lock.unlock();
+    if (auto value = value_unchanged_since(base(), key, present, at)) {
+        SANQUAN_TRY(step_back());
+        return value;
+    }
     SANQUAN_TRY_ASSIGN(const std::optional<Found> found, find_at(key, at));
     return found ? std::optional(Bytes(found->entry->entry.value)) : std::nullopt;
 }
@@ -329,6 +347,10 @@ Result<std::optional<Bytes>> value_in_history(const StateBase& base, ByteView ke
     {
         const std::shared_lock lock(base.mutex());
         place = base.index().find(key);
+    }
+    if (auto value = value_unchanged_since(base, key, place, at)) {
+        SANQUAN_TRY(steps == Steps::kBounded ? step_back() : Status());
+        return value;
     }
     // ORDER: after the index, since a deletion stands here before it is folded there.
     SANQUAN_TRY_ASSIGN(const auto ended, tombstones->first_after(key, at));
