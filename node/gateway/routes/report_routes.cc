@@ -1,10 +1,13 @@
 // The reports of docs/reference/journal.md, and what waits for the caller.
 
+#include <set>
+
 #include "contracts/core/records.h"
 #include "contracts/rights/rights_query.h"
 #include "ledger/base/number.h"
 #include "ledger/model/state_keys.h"
 #include "ledger/state/read_cache.h"
+#include "ledger/state/read_meter.h"
 #include "node/gateway/routes/routes.h"
 #include "node/gateway/routes/year_routes.h"
 #include "node/gateway/views/listing.h"
@@ -22,6 +25,8 @@ namespace {
 
 constexpr std::uint64_t kReportRowsMax = 10'000;
 constexpr std::uint64_t kWithinDaysMax = 36'500;
+// BOUND: of the search for orders that changed after a report's end. A block counts as one write more.
+constexpr std::size_t kLaterWritesMax = 200'000;
 
 Result<std::optional<std::uint64_t>> read_bounded(const Call& call, const std::string& name,
                                                   std::uint64_t most) {
@@ -74,7 +79,7 @@ bool locates_money(Report report) {
 
 // The index knows the tasks of the present. Those of an earlier day come from a scan.
 Result<Subjects> subjects_for(const RouteContext& context, Report report, bool is_present) {
-    if (is_present && locates_money(report)) {
+    if (locates_money(report)) {
         auto ready = context.indexes->subjects().open();
         return ready ? Subjects(*std::move(ready)) : Subjects();
     }
@@ -84,13 +89,39 @@ Result<Subjects> subjects_for(const RouteContext& context, Report report, bool i
     return context.indexes->subjects().open_if_sound();
 }
 
-Result<journal::Tables> make_tables(Report report, const reports::Source& whole,
-                                    reports::Options options, const Subjects& subjects) {
+// The keys of the orders that the blocks after `from` wrote, up to `to`. Nothing if those blocks are too many, or pruned.
+std::optional<std::set<Bytes>> orders_changed(const LedgerService& ledger, Height from, Height to) {
+    constexpr ByteView kOrders = "order/";
+    std::set<Bytes> changed;
+    std::size_t read = 0;
+    const auto gather = [&](Height height, const StateWrites& writes) {
+        for (auto write = writes.lower_bound(kOrders);
+             write != writes.end() && write->first.starts_with(kOrders); ++write) {
+            changed.insert(write->first);
+        }
+        read += writes.size() + 1;
+        from = height;
+        return Result<bool>(from < to && read < kLaterWritesMax);
+    };
+    // An attempt in vain must not use up what the scan of all orders then needs.
+    const UncountedReads bounded_here;
+    const bool is_whole =
+        from == to || (from < to && ledger.walk_changes(from.next(), gather) && from >= to);
+    return is_whole ? std::optional(std::move(changed)) : std::nullopt;
+}
+
+Result<journal::Tables> make_tables(const LedgerService& ledger, Report report,
+                                    const reports::Source& whole, reports::Options options,
+                                    const Subjects& subjects) {
+    if (subjects && locates_money(report)) {
+        if (auto changed = orders_changed(ledger, whole.context.height, subjects->state.height)) {
+            return report(
+                reports::subjects::with_open_orders(whole, subjects->read, *std::move(changed)),
+                options);
+        }
+    }
     if (!subjects || subjects->state.height != whole.context.height) {
         return report(whole, options);
-    }
-    if (locates_money(report)) {
-        return report(reports::subjects::with_open_orders(whole, subjects->read), options);
     }
     if (report == reports::waiting) {
         options.party = whole.reader.organisation;
@@ -137,7 +168,7 @@ Result<Sheet> load_report(const RouteContext& context, const Call& call, const V
     const auto scan = [&](ByteView prefix, const reports::RecordVisitor& visit) {
         return scan_records(ledger, context.indexes->history(), past, prefix, visit);
     };
-    auto tables = make_tables(report,
+    auto tables = make_tables(ledger, report,
                               {state, scan, contracts::question_context(block), rows, period.from,
                                make_reader(now, viewer), &own},
                               options, subjects);

@@ -2,6 +2,7 @@
 
 #include <set>
 #include <string>
+#include <utility>
 
 #include "ledger/codec/state_market.pb.h"
 #include "node/reports/subjects/page_filing.h"
@@ -9,9 +10,8 @@
 namespace sanquan::reports::subjects {
 namespace {
 
-Status visit_open_orders(const ReadView& state, const ReadEntries& read,
+Status visit_open_orders(const ReadView& state, const ReadEntries& read, std::set<Bytes> found,
                          const RecordVisitor& visit) {
-    std::set<Bytes> found;
     for (int status = wire::OrderStatus_MIN; status <= wire::OrderStatus_MAX; ++status) {
         if (status != wire::SETTLED && status != wire::REFUNDED) {
             SANQUAN_TRY(
@@ -29,10 +29,11 @@ Status visit_open_orders(const ReadView& state, const ReadEntries& read,
 
 }  // namespace
 
-Source with_open_orders(const Source& whole, const ReadEntries& read) {
+Source with_open_orders(const Source& whole, const ReadEntries& read, std::set<Bytes> changed) {
     Source source = whole;
-    source.scan = [&whole, &read](ByteView prefix, const RecordVisitor& visit) {
-        return prefix == "order/" ? visit_open_orders(whole.state, read, visit)
+    source.scan = [&whole, &read, changed = std::move(changed)](ByteView prefix,
+                                                                const RecordVisitor& visit) {
+        return prefix == "order/" ? visit_open_orders(whole.state, read, changed, visit)
                                   : whole.scan(prefix, visit);
     };
     return source;
