@@ -1,7 +1,9 @@
-// Whether a seller's server may send an asset's file or answer a call: the answer behind /v1/access.
+// Decides whether a seller's server may send an asset's file or answer an API call. The route
+// /v1/access returns this decision.
 //
-// It tries the delivery and a use out on a scratch state, so every contract, requirement and door has its say. It then asks
-// the gate, and adds only what concerns files. No block depends on it. Pure.
+// The delivery and one use are executed as a dry run on a scratch state, so every contract,
+// requirement and postcondition can refuse them. The checks of gate/gate.h follow, and then those
+// that concern only files. No block depends on the result. Pure.
 #pragma once
 
 #include <cstdint>
@@ -20,7 +22,7 @@
 
 namespace sanquan::contracts {
 
-// In place of an edition's number: the newest that is out, as corrected.
+// Pass this as an edition's number to ask for the newest published edition, or its correction.
 inline constexpr std::uint32_t kNewestEdition = UINT32_MAX;
 
 struct AccessQuestion {

@@ -22,7 +22,7 @@ IncludedEditions editions_under(const ReadView& view, const Context& now,
     return IncludedEditions::all(terms.basis == AccessBasis::kOpen ? now.time : TimeMs{});
 }
 
-// If none is out, the present content's edition says why.
+// If no edition is on sale, this picks that of the present content, whose refusal gives the reason.
 std::uint32_t newest_edition(const ReadView& view, const AccessTerms& terms) {
     if (const std::uint32_t number = newest_on_sale(view, terms.asset); number != 0) {
         return number;

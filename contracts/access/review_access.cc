@@ -34,7 +34,7 @@ std::optional<AccessTerms> reviewed_sample(const ReadView& view, const Context& 
                : std::nullopt;
 }
 
-// An office that only some editions await gets no others, unless it may stop them.
+// An office that reviews certain editions may download only those, unless it may stop the others.
 std::optional<AccessTerms> reviewed_file(const ReadView& view, const Context& office,
                                          const AccessQuestion& question) {
     const std::string& code = question.asset;
@@ -74,7 +74,7 @@ bool judges_stop_by(const ReadView& view, const Context& now, const AccessTerms&
            (terms.holder == stopper || holds_role(view, now, terms.holder, wire::LEADING_GROUP));
 }
 
-// What another office has barred, or a person has withdrawn, does not travel for a review either.
+// Even a reviewer gets no data that another office has barred, or whose consent was withdrawn.
 Verdict check_reviewed_data(const ReadView& view, const Context& now, const AccessTerms& terms) {
     const std::string& code = terms.asset;
     SANQUAN_TRY_PASS(require_active(view, now, terms.holder));

@@ -1,7 +1,9 @@
-// Who holds the name of a dataset: its catalogue and identifier. Called by the asset contracts. Pure.
+// Keeps the names of datasets unique. A name consists of a catalogue and an identifier. Called by
+// the asset contracts. Pure.
 //
-// A certificate holds a name, and so does an authority's registration. Until then, different owners may register
-// the same name side by side and the authority certifies one of them, so nobody gains by being first.
+// An asset reserves its name once it is certified, or at once if an authority registered it. Until
+// then, other owners may register the same name, and the authority certifies only one of the
+// assets. So nobody can take another's name by registering it first.
 #pragma once
 
 #include <string>

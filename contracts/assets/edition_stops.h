@@ -1,7 +1,9 @@
-// An office's stop of one edition. From rules version 5 on it is a stop like any other (named_stops.h). Pure.
+// Lets the parties appeal when an authority has stopped one edition of a series. From rules version
+// 5 on, the procedure is the same as for other stops (named_stops.h). Pure.
 //
-// Its name is the edition's key. It bars the same bytes in every asset, so those assets inherit it. One impartial member of the
-// leading group decides on it. The edition's own record repeats how the appeal stands, for programs that read only that.
+// The stop's name is the state key of the edition. The stop also applies to every other asset that
+// has the same bytes. One impartial member of the leading group decides the appeal. The state of
+// the appeal is copied into the edition's record, because some programs read only that record.
 #pragma once
 
 #include <cstdint>
@@ -23,7 +25,8 @@ inline constexpr int kAppealedEditionsMax = 64;
 // The edition, of whichever asset, whose stop bars this content. Null if there is none.
 Shared<wire::EditionRecord> edition_that_bars(const ReadView& view, ByteView content);
 
-// The case follows the bytes, so that an overruled office cannot stop them again under another number.
+// Returns the key of the stop's case (policy/stop_cases.h). It contains the content's digest, so
+// that an overruled office cannot stop the same bytes again under another edition number.
 Bytes edition_case_key(const wire::EditionRecord& stopped);
 
 std::optional<Stop> find_edition_stop(const ReadView& view, std::string_view name);
@@ -34,7 +37,8 @@ std::string edition_stop_name(const ReadView& view, const wire::EditionRecord& e
 // Those names for the asset's content and editions. It reads every edition, so only views call it.
 std::set<std::string> edition_stop_names(const ReadView& view, const std::string& code);
 
-// Nobody hears the appeal against its own stop, or about its own asset.
+// Whether the sender may decide the appeal. It must be a member of the leading group that neither
+// ordered the stop nor owns a share of the asset.
 bool hears_edition_appeal(const ReadView& view, const Context& context,
                           const wire::EditionRecord& edition);
 

@@ -1,4 +1,8 @@
-// Every kind of stop in one shape, found by the name that AppealStop and DecideStop use. Views read it too.
+// Looks up stops by the name that AppealStop and DecideStop use. The node's views call it too.
+//
+// A stop is anything that bars trade or use, such as a freeze, a negative review or a revocation.
+// Each kind is stored differently, and `Stop` describes them all in the same way. An asset that is
+// barred by a stop on something else, such as its source, is called the stop's heir.
 #pragma once
 
 #include <cstdint>
@@ -55,7 +59,7 @@ std::optional<Stop> find_stop(const ReadView& view, const Context& context, std:
 // It reads a list for each form that a requirement names, so only views call it.
 std::vector<Stop> stops_on(const ReadView& view, const Context& context,
                            const std::string& subject);
-// The same without those that statements make, those of editions, and those that reach an asset from elsewhere.
+// As stops_on(), but leaves out stops by statements, stops of editions and inherited stops.
 std::vector<Stop> office_stops_on(const ReadView& view, const Context& context,
                                   const std::string& subject);
 
@@ -69,7 +73,7 @@ Bytes grading_case_key(std::string_view code);
 const wire::StopAppeal* open_appeal(const ReadView& view, const Context& context, const Stop& stop,
                                     const wire::StopCaseRecord& stop_case);
 
-// Until when a decision of this moment can uphold a stop, in milliseconds.
+// The latest time, in milliseconds, until which a decision made now can uphold a stop.
 std::uint64_t longest_upholding(const ReadView& view, const Context& context);
 
 // Whether a decision has upheld the stop, and still holds.

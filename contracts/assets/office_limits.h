@@ -1,5 +1,11 @@
-// What keeps one office from deciding alone and for ever: a suspension has a term, a cancellation can be
-// appealed, and a silent office has stand-ins. Called by the asset contracts. Pure.
+// Limits the power of a single authority over an asset. A suspension expires unless the leading
+// group ratifies it, a cancellation can be appealed, and another office may decide when the
+// responsible one is overdue. Called by the asset contracts. Pure.
+//
+// Example: freeze.ratification_periods is 5 working days, and an office suspends an asset on Monday
+// 1 March. Without ratification, the suspension expires at 00:00 on 9 March. If the office also
+// freezes the asset on 4 March, that freeze must be ratified by the same moment. The office must
+// then wait for the 5 working days after 9 March, and can stop the asset again on 17 March.
 #pragma once
 
 #include <string_view>
@@ -37,11 +43,13 @@ TimeMs record_ruling(Overlay& overlay, const Context& context,
 bool replaces_silent_office(const ReadView& view, const Context& context,
                             const wire::AssetRecord& asset, TimeMs due);
 
-// Whether the sender loses a right with the asset: its own, or one in `product`, which may be empty.
+// Whether the end of the asset `code` costs the sender a right in that asset or, if `product` is
+// not empty, in that product made from it.
 bool loses_right_with(const ReadView& view, const Context& context, const std::string& code,
                       const std::string& product);
 
-// Whether such a party, or a smaller owner, appealed against the asset's end and lost. A larger owner can still appeal.
+// Whether the objection was upheld on an appeal by somebody who is neither a largest owner nor in
+// the leading group. Such a lost appeal does not use up the appeal of a larger owner.
 bool leaves_owners_appeal(const ReadView& view, const Context& context,
                           const wire::AssetRecord& asset, const wire::ObjectionRecord& objection);
 

@@ -1,8 +1,9 @@
-// What an office may see of the data that it has to judge. No block depends on it. Pure.
+// Decides which of an asset's data a reviewing office may download. No block depends on it. Pure.
 //
-// It gets the sample while its review is open. For the file it asks with a statement file-request, and an owner or operator
-// agrees with a statement file-consent. The office's decision ends both, but an office that may stop the asset
-// keeps the file for as long as the consent lasts. Here the office is the sender of `office`.
+// The office may download the sample while its review is open. To get the whole file, it makes a
+// `file-request` statement, and an owner or operator agrees with a `file-consent` statement. Access
+// ends when the office decides. An office that may stop the asset keeps its access to the file for
+// as long as the consent lasts. In every function, the office is `office.sender`.
 #pragma once
 
 #include <cstdint>
@@ -33,7 +34,7 @@ bool awaits_office(const ReadView& view, const Context& office, const std::strin
 std::vector<std::uint32_t> editions_awaiting(const ReadView& view, const Context& office,
                                              const std::string& code);
 
-// Either of the two.
+// Whether the asset or one of its editions awaits the office.
 bool is_reviewing(const ReadView& view, const Context& office, const std::string& code);
 
 // Whether the office may stop the asset and its editions, or hears an open appeal about one of them.

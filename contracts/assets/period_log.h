@@ -1,4 +1,9 @@
-// Writes the calendar of a series, whose rules stand in contracts/rights/calendar.h. Pure.
+// Records which edition of a series belongs to which period, such as a day or a month. The rules
+// are in contracts/rights/calendar.h. Pure.
+//
+// Example: a daily series publishes editions 7 and 8, both dated 3 March. Edition 7 came first, so
+// it fills that day, and the receipt of edition 8 says `same_period_as` 7. If an office stops
+// edition 7, edition 8 fills the day instead. 4 March stays empty in either case.
 #pragma once
 
 #include <cstdint>
@@ -16,11 +21,11 @@ class PeriodLog {
     PeriodLog(Overlay& overlay, const Context& context, std::string code,
               wire::SeriesRecord& series);
 
-    // Follows an edition that was just stored, in any state.
+    // Updates the calendar for an edition that was just stored, whatever its status.
     void enter(const wire::EditionRecord& edition);
-    // The offices have approved this frequency.
+    // Sets the promised time between editions, once the offices have approved it.
     void promise(std::uint64_t period_ms, bool working_days);
-    // The series has periods.
+    // Records that there is no data for the period of `moment`. The series must have periods.
     void say_no_data(TimeMs moment);
 
     // Whether data of this rank is newer than all before it. Only such data keeps the promise of a frequency.

@@ -1,4 +1,9 @@
-// An office's revocation as a stop: who can appeal it, how long it stays open, and how a decision undoes it. Pure.
+// Handles appeals against an office's revocation of a grant, an agreement, a listing or a role. A
+// bank's correction of a balance is appealed in the same way. These functions say who may appeal
+// and when the revocation becomes final, and undo it if the appeal succeeds. Pure.
+//
+// Example: an agreement that runs until day 100 is revoked on day 40 and restored on day 55. It
+// regains those 15 days, and now runs until day 115.
 #pragma once
 
 #include <optional>
@@ -26,10 +31,11 @@ bool is_party_to_revocation(const ReadView& view, const Stop& stop,
 // An appeal keeps the revocation open for `stop.upheld_ms_max` beyond the time to appeal.
 void await_revocation_decision(Overlay& overlay, const Context& context, const Stop& stop);
 
-// The other parties keep what is left of their time to appeal.
+// Records that an appeal failed. Other parties can still appeal until the original deadline.
 void uphold_revocation(Overlay& overlay, const Stop& stop);
 
-// Passes unless somebody else has taken the place meanwhile: kExclusiveClash, and the codes for granting a role.
+// Checks that the revocation can be undone, since a conflicting right or role may have been granted
+// meanwhile: kExclusiveClash, and the codes for granting a role.
 Verdict check_reversal(const ReadView& view, const Context& context, const Stop& stop);
 
 // Puts back what was revoked.

@@ -63,7 +63,8 @@ std::uint64_t promised_period_ms(std::string_view text) {
     return digits * period_unit_ms(is_time, text.back()) / std::max<std::uint64_t>(divisor, 1);
 }
 
-// The promise binds from the moment at which the seller can keep it. A new description does not excuse a late edition.
+// The promised frequency binds the seller once both approvals are given. Approving a new
+// description does not restart the time for an edition that is already due.
 void approve_series(Overlay& overlay, const Context& context, const std::string& code,
                     std::string* (wire::SeriesRecord::*mark)()) {
     EditionLog log(overlay, context, code);

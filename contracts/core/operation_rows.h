@@ -1,6 +1,9 @@
-// The columns of ledger/model/operations.def that select common rules and policy hooks, as constants of each message type.
+// Turns columns of ledger/model/operations.def into compile-time constants. For each operation,
+// columns::Of<Message> says whether it counts against quotas, whether a frozen party may send it,
+// and which common rules and policy hooks apply to it. Pure.
 //
-// A rule has one overload for each operation whose row names it, so a row that promises more does not compile. Pure.
+// A common rule needs one overload for each operation whose row names it, so a missing overload is
+// a compile error.
 #pragma once
 
 #include <array>
@@ -37,7 +40,7 @@ constexpr auto kHookNames = std::to_array<std::string_view>(
      "grant-usage", "use", "list", "order", "deliver", "apply", "publish", "bid", "attest",
      "revoke-role", "revoke-listing"});
 
-// The state on which requirements are read.
+// When requirements are checked: after the operation, before it, or by its contract.
 enum class Moment : std::uint8_t { kAfter, kBefore, kInContract };
 
 struct Hooks {

@@ -1,7 +1,10 @@
-// Rule rows: code lists, forms and requirements, versioned by activation height like parameters (docs/reference/forms.md).
+// Reads rule rows, which are the part of the policy that proposals can change: code lists, forms
+// and requirements (docs/reference/forms.md). Like a parameter, a row has versions, and each
+// version applies from its activation height.
 //
-// The defaults are version 0 of their row. They are part of the program, and each rules version has its own set.
-// The state holds only what proposals have enacted, and that hides a default with the same key.
+// Version 0 of a row is its default. Defaults are compiled into the program, and each rules version
+// has its own set. The state holds only the rows that proposals have enacted, and such a row
+// overrides the default with the same key.
 #pragma once
 
 #include <map>
@@ -48,7 +51,8 @@ bool is_own_form(const ReadView& view, Height height, std::string_view name);
 
 // Whether the default requirements apply.
 bool policy_applies(const ReadView& view, Height height);
-// Whether the duties apply that a program written for the first policy set would not meet: policy.evidence.
+// Whether the parameter policy.evidence switches on the further duties. They have their own switch
+// because programs written for the first policy set would not meet them.
 bool evidence_applies(const ReadView& view, Height height);
 // Whether this default requirement applies, given that the policy set does.
 bool is_switched_on(const ReadView& view, Height height, std::string_view requirement);

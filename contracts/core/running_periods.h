@@ -1,5 +1,10 @@
-// A lower parameter shortens no period that has begun. Most deadlines are stored when they begin. The others are worked
-// out here, from the former values that the door for payments notes. Pure.
+// Computes deadlines so that lowering a parameter does not shorten a period that is already
+// running. Most deadlines are stored when their period begins, and do not need this. The others use
+// the parameter's earlier values, which former_periods.cc records. Pure.
+//
+// Example: asset.review_periods falls from 15 working days to 5 on Wednesday 3 March. A review
+// requested on 1 March keeps its 15 days, and is due at the end of 22 March. One requested on
+// 4 March is due at the end of 11 March.
 #pragma once
 
 #include "contracts/core/contract.h"

@@ -1,7 +1,8 @@
-// What an operation weighs under a rules version: in a block, and for the reads of its requirements.
+// The weight of an operation measures its cost. It limits how many operations fit into a block, and
+// how many records their requirements may read. Some weights are lower from rules version 4 on.
 //
-// The limit of a transaction counts the first weights (ledger/model/weight.h) under every version, because clients fill
-// their batches by those.
+// The limit for a single transaction always uses the original weights (ledger/model/weight.h),
+// because clients use those to fill their batches.
 #pragma once
 
 #include <cstddef>

@@ -1,4 +1,8 @@
-// Working days: Monday to Friday in China, without the code list `holiday` and with the code list `workday`. Pure.
+// Says which days are working days in China, and extends deadlines to them. Working days are Monday
+// to Friday, except the dates in the code list `holiday`, plus those in the list `workday`. Pure.
+//
+// Example: a deadline at 10:00 on Friday 5 March moves to 24:00 on that day. One at 10:00 on
+// Saturday moves to 24:00 on Monday 8 March, or on Tuesday if that Monday is a holiday.
 #pragma once
 
 #include <cstdint>

@@ -1,4 +1,8 @@
-// The doors of rules version 3. Each guards one effect, whichever operation has it (README.md).
+// The postconditions, which the registry checks after every accepted operation from rules version 3
+// on (README.md). Each looks for one kind of effect in the records that were written, whichever
+// operation wrote them. It may refuse, which undoes the operation, or write further records.
+//
+// The comment on each function names the effect that it checks.
 #pragma once
 
 #include "contracts/core/explain.h"

@@ -1,4 +1,5 @@
-// One accepted operation on its way through the doors: what it wrote, and the state before and after it.
+// The write set of one accepted operation: the records that it wrote, each with its value before
+// and after. The registry hands it to every postcondition.
 #pragma once
 
 #include <bitset>
@@ -39,7 +40,7 @@ class Passage {
         }
     }
 
-    // A door reads the operation only for what its signers stated. What happened stands in the records.
+    // Read the operation only for what its signers stated. Take its effects from the records.
     const wire::Operation& operation;
     const Context& context;
     Overlay& overlay;  // what a door writes passes no door
@@ -90,7 +91,8 @@ class Passage {
         return kPass;
     }
 
-    // One door after another asks for the same asset or order. It is read again only if a door wrote meanwhile.
+    // Several postconditions read the same asset or order in turn, so the last record is cached
+    // until one of them writes.
     void read(const RecordKey& key) {
         if (latest_.key != &key || latest_.position != overlay.position()) {
             latest_ = {&key, overlay.position(), before_.look_up(key), overlay.look_up(key)};

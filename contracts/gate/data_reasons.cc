@@ -97,7 +97,8 @@ Question make_question(const ReadView& view, const Context& context, const Givin
             has_order_requirements(view, context)};
 }
 
-// Statements of rules version 2 left no watch. Orders meet them in their requirements, and direct licences here.
+// Statements made under rules version 2 wrote no StopWatchRecord. An order finds them through its
+// requirements, but a direct licence must always search for them here.
 bool may_have_statements(const Question& question, ByteView watch) {
     return question.giving.way == Way::kFreeLicence || question.giving.way == Way::kPricedLicence ||
            exists(question.view, watch);

@@ -1,4 +1,4 @@
-// Where the buyer of an asset finds its file. Pure.
+// Finds the servers from which the new owner of an asset can download its file. Pure.
 #pragma once
 
 #include <string>
@@ -8,9 +8,10 @@
 
 namespace sanquan::contracts {
 
-// Those who run a delivery service and may hand the file of a sold asset to `owner`, the likeliest first: its latest
-// seller, the operator that offers it, and whoever registered it. Empty unless `owner` could license the data to itself
-// anyway, because a token share must not replace a licence.
+// Returns the organisations whose delivery service may send the file to `owner`, the likeliest
+// first: the latest seller, the operator that offers the asset, and whoever registered it. The list
+// is empty unless `owner` owns enough to license the data to itself. Otherwise a tiny share would
+// be a cheap substitute for a licence.
 std::vector<std::string> servers_for_owner(const ReadView& view, const Context& context,
                                            const std::string& code, const std::string& owner);
 

@@ -1,13 +1,17 @@
-// One gate: may this seller give this data to this party now? Pure.
+// Decides whether a seller may give an asset's data to a party now. This check is called the gate.
+// Pure.
 //
-// Every way to get data asks may_give(), and the table in gate.cc says which reasons refuse which way:
+// Every path to the data calls may_give(). A Way names the path, and a Reason names a ground for
+// refusal. The table in gate.cc says which reasons apply to which way:
 //
 //   A new sale must pass every reason. Each call or use that costs money is a new sale, unless its licence was paid for.
 //   A gift needs a seller with a right, and data that is not stopped. It needs no clearance for trade.
 //   What was paid for in advance outlasts the seller's right, the grants of the sources and later franchises.
 //   No payment outweighs a stop, a verdict or a withdrawal of consent: no more data is handed over.
 //
-// A product answers for its sources of every depth. The gate exists from rules version 4 on.
+// A product is also checked against its sources, their sources, and so on. The gate exists from
+// rules version 4 on. A new way or reason does not compile until it is entered in the tables of
+// gate.cc and tests/unit/contracts/gate_test.cc.
 #pragma once
 
 #include <cstddef>

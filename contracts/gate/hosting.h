@@ -1,4 +1,4 @@
-// Hosted delivery: who delivers a seller's files. Pure.
+// The rules under which another organisation, the host, delivers a seller's files for it. Pure.
 //
 //  1. Buyers look for all files of a seller at one address, so it has either a server of its own or one host.
 //  2. A host is an active exchange or platform company that offers hosting. The seller names it for each asset.
@@ -24,19 +24,20 @@ namespace sanquan::contracts {
 
 // Whether `content` is the asset's data as it was before any processing. From rules version 5 on, a correction is no processing.
 bool is_unprocessed(const ReadView& view, const std::string& code, ByteView content);
-// Whether it is also public data.
+// Whether `content` is both unprocessed and public data.
 bool is_raw_public_data(const ReadView& view, const Context& context, const std::string& code,
                         ByteView content);
 
 // When buyers could not download the asset's unprocessed content, because it counted as public data.
 Spans public_data_spans(const ReadView& view, const Context& context, const std::string& code);
-// Records that an operation began or ended such a time, if the asset has paid licences.
+// Updates public_data_spans() after an operation, if the asset has paid licences.
 void note_public_data(const ReadView& before, Overlay& overlay, const Context& context,
                       const std::string& code);
 
 // When this content counted as unprocessed.
 Spans unprocessed_spans(const ReadView& view, const std::string& code, ByteView content);
-// Records that a processing ended or began such a time, likewise. Call it after its correction is marked.
+// Updates unprocessed_spans() after a processing, if the asset has paid licences. Call it after the
+// processing's correction is marked.
 void note_processed_data(const ReadView& before, Overlay& overlay, const Context& context,
                          const std::string& code);
 
@@ -60,7 +61,8 @@ struct Hosting {
     ByteView content = {};  // one of the asset's files, if the question is about one
 };
 
-// Whether the seller may sign it: as above, and kNoSuchAsset, kNotTheSeller, kRawDataNotHosted, kHostedAssetsFull.
+// Checks that the seller may agree to this hosting: the codes of may_choose_host(), and
+// kNoSuchAsset, kNotTheSeller, kRawDataNotHosted, kHostedAssetsFull.
 Verdict may_begin_hosting(const ReadView& view, const Context& context, const Hosting& hosting);
 // Whether the seller has signed it, and nobody has ended it.
 bool is_agreed(const ReadView& view, const Hosting& hosting);
@@ -87,7 +89,8 @@ Shared<wire::ServiceRecord> service_of(const ReadView& view, const Context& cont
 Shared<wire::ServiceRecord> service_for(const ReadView& view, const Context& context,
                                         const std::string& seller, const std::string& asset);
 
-// The recorded mark, or a made-up one if buyers are sent to a host that may not deliver the asset.
+// Returns the record that marks the asset as undeliverable. If buyers are sent to a host that may
+// not deliver the asset, it returns such a record although none is stored.
 std::optional<wire::UndeliverableRecord> undeliverable_mark(const ReadView& view,
                                                             const Context& context,
                                                             const std::string& seller,

@@ -39,7 +39,8 @@ Way way_of_taking(const ReadView& view, const Context& context, const std::vecto
     if (!was_paid) {
         return Way::kFreeUse;
     }
-    // The term waits for a stop, so data that is banned for ever could otherwise be used for ever.
+    // A stop extends the term. After the original end, a use is therefore checked as strictly as a
+    // download. Otherwise data that is banned for ever could be used for ever.
     return context.time.value < chain.front().record->valid_until_ms() ? Way::kPaidUse
                                                                        : Way::kPaidDownload;
 }
@@ -50,7 +51,8 @@ bool was_corrected(const ReadView& view, const wire::OrderRecord& order) {
     return edition && edition->replaced_by() != 0 && is_live_data(view, code);
 }
 
-// The clock follows a single file's corrections, so the latest one stands in for a file that is stopped.
+// Replaces a stopped file by its latest correction, because the licence's term runs again once a
+// correction is published.
 Bytes corrected_if_stopped(const ReadView& view, const Context& context, const std::string& code,
                            const Bytes& content) {
     if (!context.has(Change::kCorrectionsServeRegainedTime) ||

@@ -1,4 +1,6 @@
-// What the holder of a licence takes, as a question to the gate. Its way depends on whether the licence was paid for. Pure.
+// Decides whether the holder of a licence may use, call or download the data now. It chooses the
+// matching Way of gate.h and calls may_give(). Fewer reasons can refuse a licence that was paid for
+// in advance. Pure.
 #pragma once
 
 #include <cstdint>
@@ -29,7 +31,8 @@ struct Taking {
 Verdict may_take(const ReadView& view, const Context& context, const std::vector<GrantLink>& chain,
                  const Taking& taking);
 
-// What was delivered. A withdrawal of consent bars those bytes for ever, so a settled licence then covers the cleaned content.
+// Returns the digest that the order's licence covers, which is normally the delivered one. If a
+// withdrawal of consent bars those bytes, a settled order covers the asset's present content.
 Bytes licensed_content(const ReadView& view, const Context& context,
                        const wire::OrderRecord& order);
 

@@ -1,4 +1,6 @@
-// Whatever acts later ends with the key that began it, unless an administrator keeps it. Pure.
+// Ends the standing offers and authorisations that a key has signed when that key is removed. For
+// example, a listing stops selling when the key of the employee who made it is revoked. An
+// administrator can keep such a commitment with KeepCommitments. Pure.
 //
 // A commitment is a listing, an agreed price, a meter, a signature on a draft, a mandate, a proposed agreement or a payout
 // account. Its name is the key of its record. It ends when a team key that began it is revoked or expires, and when offices
@@ -23,11 +25,12 @@ std::optional<TimeMs> commitment_end(const ReadView& view, ByteView party, ByteV
 // kEndedWithKey.
 Verdict require_commitment(const ReadView& view, TimeMs time, ByteView party, ByteView name);
 
-// The keys that sign for `party` now answer for the commitment, in place of any earlier ones.
+// Ties the commitment to the team keys that sign for `party` now, instead of any earlier ones.
 void note_commitment(Overlay& overlay, const Context& context, const std::string& party,
                      ByteView name);
 
-// One record holds two accounts, so an account's name ends with its digest.
+// Returns the name of a payout account's commitment. It ends with the account's digest, because one
+// record holds both the present account and the next.
 Bytes account_commitment(ByteView member, ByteView currency, ByteView account);
 ByteView currency_of_account(ByteView name);
 

@@ -1,8 +1,9 @@
-// Limited keys. Such a key can only deliver, for a server that may be broken into, unless a record beside it gives it the
-// powers of an employee (team_keys.h).
+// Stores limited keys, of which there are two kinds. A delivery key can only deliver, so it can be
+// kept on a server that might be broken into. A team key belongs to an employee, and a further
+// record lists its powers (team_keys.h).
 //
-// They stand in a table of their own. Code that knows only ordinary keys therefore takes them for unknown.
-// The table is empty before rules version 3, so its readers need no test of the version. Pure.
+// Limited keys have their own table, so code that knows only ordinary keys treats them as unknown.
+// The table is empty before rules version 3, so its readers need not test the version. Pure.
 #pragma once
 
 #include "contracts/core/contract.h"

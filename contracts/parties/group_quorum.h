@@ -1,4 +1,6 @@
-// How many members speak for the leading group.
+// Computes how many members of the leading group must approve a decision.
+//
+// Example: with 5 members the quorum is 3 or 4. A parameter of 2 counts as 3, and one of 5 as 4.
 #pragma once
 
 #include <cstdint>
@@ -8,14 +10,14 @@
 
 namespace sanquan::contracts {
 
-// The most members that a quorum may ask for. Of three or more one may be missing: it would otherwise end governance for ever
-// when it loses its keys.
+// The highest quorum allowed. A group of three or more never needs all its members, because one
+// member that lost its keys would otherwise block governance for ever.
 inline std::uint64_t quorum_max(std::uint64_t members) {
     return members > 2 ? members - 1 : members;
 }
 
-// Approvals that enact: the rule parameter, but always more than half of the members, and never all of three or more,
-// however many have left since it was set.
+// The quorum in force: the parameter, raised to a majority of the present members and capped at
+// quorum_max().
 std::uint64_t governance_quorum(const ReadView& view, const BlockContext& block,
                                 const wire::GovernanceRecord& governance);
 

@@ -1,4 +1,5 @@
-// What a key may sign: the column `power` of ledger/model/operations.def. Pure.
+// A power is a key's permission to sign one class of operations, such as spending or selling. The
+// column `power` of ledger/model/operations.def lists the powers that allow each operation. Pure.
 #pragma once
 
 #include <cstdint>
@@ -25,7 +26,7 @@ constexpr Powers kPayout = of(wire::POWER_PAYOUT);
 constexpr Powers kDecide = of(wire::POWER_DECIDE);
 constexpr Powers kAdminister = of(wire::POWER_ADMINISTER);
 constexpr Powers kAll = kRead | kSpend | kSell | kPublish | kPayout | kDecide | kAdminister;
-// The form of a statement decides, or the operations of a draft.
+// For statements and drafts, where the power needed depends on the form or the drafted operations.
 constexpr Powers kByContent = kSpend | kSell | kPublish | kPayout | kDecide;
 
 // SECURITY: the only power of a delivery key, and so of a broken-into server. A further operation with it must neither spend
@@ -34,7 +35,8 @@ constexpr Powers kDeliver = 1U;
 
 }  // namespace power
 
-// With those that follow from them: every team key reads, and an administrator's key has all.
+// Returns the key's powers, including implied ones: every team key may read, and an administrator's
+// key has all powers.
 Powers powers_of(const wire::TeamKeyRecord& key);
 
 // For a receipt, as in "sell or publish".

@@ -1,4 +1,5 @@
-// What a statement needs of the one that it answers, and what it does to it.
+// Checks and applies a statement that answers an earlier one. The answer's form says what happens
+// to the earlier statement: it is closed, decided, ended or left as it is.
 #pragma once
 
 #include "contracts/core/contract.h"
@@ -6,8 +7,8 @@
 
 namespace sanquan::contracts {
 
-// The operation answers a statement exactly when its form does, and one of the right form and subject:
-// kAnswerMismatch, kNoSuchStatement.
+// Checks that the operation names an earlier statement if and only if its form is an answer, and
+// that this statement has a matching form and subject: kAnswerMismatch, kNoSuchStatement.
 Verdict check_answered(const ReadView& view, const wire::Form& form,
                        const wire::MakeStatement& operation);
 

@@ -1,4 +1,7 @@
 // The days and years that statements are compared with, in China Standard Time.
+//
+// Example: 16:00 UTC on 30 June 2027 is midnight in China, so its statement day is "2027-07-01". At
+// that moment the accounts year changes from 2025 to 2026.
 #pragma once
 
 #include <cstdint>

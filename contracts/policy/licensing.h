@@ -1,4 +1,5 @@
-// One party lets another have data. This describes it apart from the operation that does so.
+// Describes who licenses which data to whom, and on what terms. Requirements are checked against
+// this description, so they apply alike to an order, a direct grant and a use.
 #pragma once
 
 #include <string>

@@ -1,4 +1,6 @@
-// One operation at a hook: the values of its operands. Records are read only when a requirement asks for them.
+// Supplies the values of operands, such as `buyer`, `price` or `level`, while one operation is
+// checked against the requirements of one hook (requirements.h). It reads a record only when a
+// requirement needs it.
 #pragma once
 
 #include <array>

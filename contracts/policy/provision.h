@@ -1,4 +1,7 @@
-// Provision: owners give data away openly, on application or to named offices, or entrust it to a platform. From rules version 6 on. Pure.
+// The rules by which owners provide data without selling it themselves. There are four ways: open
+// to everybody, on application, to named offices, or entrusted to a platform company. The "bodies"
+// of a share channel are the organisations that it names as recipients. These rules apply from
+// version 6 on. Pure.
 //
 //  1. The owners state the way, and an authority approves it by setting the channel. Data on application is in the share
 //     channel without bodies.
@@ -56,7 +59,8 @@ std::optional<wire::StatementRecord> find_consent(const ReadView& view, const Co
 
 // Whether the owners' standing statement entrusts the data, even if no grant is in force.
 bool is_entrusted(const ReadView& view, const Context& context, std::string_view code);
-// Whether, besides, the data itself was never offered or given away. Its owners then keep it current without the market's reviews.
+// Whether the data is entrusted, and was itself never offered or given away. Its owners may then
+// update it without the reviews that the market requires.
 bool is_only_entrusted(const ReadView& view, const Context& context, std::string_view code);
 // The statement of provision under which the owners made this operating grant, or the one that it rests on.
 std::optional<wire::StatementRecord> entrusting_behind(const ReadView& view,
@@ -71,7 +75,8 @@ wire::SetChannel channel_for(const std::string& code, const Provision& provision
 
 // The way for which the channel was set, even if the owners have withdrawn since.
 std::optional<ProvisionWay> approved_way(const ReadView& view, std::string_view code);
-// Without a way, the channel rests on the owners' own signatures.
+// Records the way for which the channel was approved. Pass none if the owners signed the channel
+// themselves.
 void note_channel_basis(Overlay& overlay, std::string_view code, std::optional<ProvisionWay> way);
 
 // Whether anybody may have the data, by a provision or by a channel that the owners signed. Stops are not considered.
@@ -79,7 +84,8 @@ bool is_open_data(const ReadView& view, const Context& context, std::string_view
 // Whether visitors may see the entry and its conditions.
 bool is_offered_on_application(const ReadView& view, const Context& context, std::string_view code);
 
-// As holds_right for the sender. But a franchise reserves only business, so owners still prepare what they give away.
+// As holds_right() for the sender, except that owners may prepare data that they give away even
+// under another's franchise. A franchise reserves only commercial use.
 Verdict may_prepare(const ReadView& view, const Context& context, std::string_view code,
                     wire::Action action);
 

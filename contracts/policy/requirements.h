@@ -1,4 +1,8 @@
-// Holds an operation against the requirements of its hooks. It only reads, and it can only refuse.
+// Checks an operation against the policy's requirements. These functions never write.
+//
+// A hook is a step of business, such as `list` or `order`. A requirement is a rule row that names
+// hooks, a condition and what is then needed. For example, `price-quality` demands a quality report
+// before an asset is listed or ordered for 100,000 yuan or more.
 #pragma once
 
 #include <initializer_list>
@@ -16,7 +20,8 @@ namespace sanquan::contracts {
 Verdict check_requirements(const wire::Operation& operation, std::string_view created,
                            const Context& context, const ReadView& view);
 
-// The hooks that a row marks with before(). Processing ends the statements about the old content, so they are read first.
+// Checks the hooks that operations.def marks with before(). Processing ends the statements about
+// the old content, so they must be read before the operation runs.
 Verdict check_requirements_before(const wire::Operation& operation, const Context& context,
                                   const ReadView& view);
 
@@ -25,7 +30,8 @@ Verdict check_requirements_before(const wire::Operation& operation, const Contex
 Verdict check_sale_requirements(const wire::TradeOwnership& sale, const wire::AssetRecord& asset,
                                 const Context& context, const ReadView& view);
 
-// Presents a licence or a use at hooks that its operation does not name. The operation's weight bounds the reads.
+// Checks a licence or a use against `hooks`, although its operation's row does not name them. The
+// operation's weight limits the reads.
 Verdict check_licensing(const Licensing& licensing, std::initializer_list<std::string_view> hooks,
                         const wire::Operation& operation, const Context& context,
                         const ReadView& view);

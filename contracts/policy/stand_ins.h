@@ -1,6 +1,9 @@
 // Approval clocks: when an office is overdue, and who may then decide in its place. Called by contracts and reports.
 //
 // The code list "stand-in" has one entry, MATTER.OFFICE, for each escalation. A vote cannot add one.
+//
+// Example: asset.review_periods is 15 working days. If a review is requested on Monday 1 March and
+// no holiday follows, the stand-in may decide from 00:00 on 23 March.
 #pragma once
 
 #include <optional>

@@ -1,7 +1,9 @@
-// The records through which statements are found. Contracts cannot scan the state, so hooks read bounded lists of marks.
+// Maintains the indexes through which rules find statements, because contracts cannot scan the
+// state. An index is a bounded list of marks, and a mark is a short summary of one statement.
 //
-// Each form and subject has one list. A statement with a key, or an answer, also stands in a list of its own topic, so a
-// subject can have any number of them.
+// There is one list for each pair of form and subject. An answer, or a statement with a key field,
+// is also entered in a separate list for its topic. The bound on one list therefore does not limit
+// how many such statements a subject can have.
 #pragma once
 
 #include <cstddef>

@@ -1,5 +1,6 @@
-// Which statements stop something, and for how long. It follows from the requirements in force, so it holds for the
-// forms that a network adds too.
+// Decides whether a signed statement bars operations, and until when. It does so if a requirement
+// forbids such a statement, or if it is unfavourable where a requirement needs a favourable one. No
+// form is named here, so this also works for the forms that a network adds.
 #pragma once
 
 #include <cstdint>
@@ -42,7 +43,7 @@ bool is_grading(const wire::Form& form, const policy::Requirement& requirement,
 bool is_adverse(const wire::Form& form, const policy::Requirement& requirement,
                 const wire::StatementRecord& statement);
 
-// When a statement with this effect stops nothing any more, if nobody acts. It may have passed.
+// The time, in milliseconds, at which the stop ends if nobody acts. It may be in the past.
 std::uint64_t stop_end(const ReadView& view, const Context& context,
                        const wire::StatementRecord& statement, StopEffect effect);
 

@@ -1,7 +1,12 @@
-// The term of a stop, the pause after it, and who decides on it.
+// Tracks how long a stop lasts, when its signer may repeat it, and who may overrule it.
 //
-// One case covers all that a signer has stated on one form about one subject. Signing a stop again therefore neither
-// restarts its term nor sheds an appeal.
+// A case covers all statements by one signer on one form about one subject. Signing the stop again
+// therefore neither restarts its term nor removes an appeal.
+//
+// Example: stop.term_ms is 30 days, and stop.pause_ms is 90 days. An office prohibits trade on day
+// 0, and again on day 20. Both statements lapse on day 30 unless they are upheld. The office must
+// then wait as long as the stop lasted, until day 60, before it can repeat it alone. Had the stop
+// been overruled on day 10, the office would have to wait until day 100.
 #pragma once
 
 #include <cstdint>

@@ -63,8 +63,11 @@ std::vector<TradeStop> find_trade_stops(const ReadView& view, const Context& con
     return found;
 }
 
-// SECURITY: a seller could otherwise stop what it sold through a source or a twin that it kept. A question that no office
-// asked counts as the owners' word, because they can make anybody their operator.
+// Whether the statement may come from the asset's own side, and has not been upheld. Such a
+// statement does not stop other owners' assets.
+// SECURITY: a seller could otherwise stop what it sold through a source or a twin that it kept.
+// Every statement that demands an answer is treated in this way unless an office made it, because
+// the owners can appoint anybody as their operator and have it sign.
 bool is_only_owners_word(const ReadView& view, const Context& context,
                          const wire::StatementRecord& statement, const wire::AssetRecord& asset) {
     return (statement.terms().due_ms() != 0 || share_of(asset, statement.signer()) > 0) &&

@@ -1,5 +1,7 @@
-// The statements that stop trade in an asset. Whatever would stop an order stops a sale and a direct licence too, and
-// the trade in a product or a later copy of the asset.
+// Finds the statements that bar trade in an asset. It tests an imaginary order against those
+// requirements that do not depend on the buyer. A statement that would bar this order also bars a
+// sale of the asset and a direct licence. Products and later copies of the asset can inherit the
+// stop.
 #pragma once
 
 #include <string>

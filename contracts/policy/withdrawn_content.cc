@@ -47,7 +47,7 @@ std::optional<wire::StatementRecord> authoritys_withdrawal(const ReadView& view,
     return std::nullopt;
 }
 
-// A step that leaves the digest as it is does not make the product younger.
+// Since when the product has had this content. A processing that keeps the digest does not count.
 std::uint64_t product_since(const ReadView& view, const std::string& code,
                             const wire::AssetRecord& product, ByteView digest) {
     for (const wire::ContentHolder& holder : holders_of(view, digest)) {
@@ -100,8 +100,9 @@ std::vector<wire::StatementMark> uncounted_withdrawals(const ReadView& view, con
     return open;
 }
 
-// The asset's own twins count, and the holders before them: a copy must not stop the original.
-// Those who lost a decision bind neither its winner nor the winner's copies.
+// Only withdrawals on the asset's twins and on earlier holders of the content apply, because a copy
+// must not stop the original. If an authority has awarded the content to an asset, withdrawals on
+// the losing assets apply neither to it nor to its copies.
 std::string withdrawal_of(const ReadView& view, const Context& context, const std::string& code,
                           ByteView digest) {
     const ContentHolders holders = holders_of(view, digest);

@@ -1,4 +1,7 @@
-// Which withdrawal of consent stops an asset's content. Pure. contracts/doors/content counts them.
+// Finds out whether a file is barred because a person has withdrawn consent to the use of their
+// data. A withdrawal bars the content that the asset had until then, and the products made from it.
+// Content that is added afterwards is not barred. contracts/doors/content numbers the withdrawals,
+// which tells what came first. Pure.
 #pragma once
 
 #include <string>
@@ -10,7 +13,7 @@
 
 namespace sanquan::contracts {
 
-// The open withdrawals that count for an asset on which none has been counted yet.
+// Returns the open withdrawals that apply to an asset whose withdrawals have no numbers yet.
 std::vector<wire::StatementMark> uncounted_withdrawals(const ReadView& view, const Context& context,
                                                        const std::string& code);
 
@@ -32,7 +35,8 @@ Verdict require_sources_not_withdrawn(const ReadView& view, const Context& conte
 Verdict refuse_withdrawn(const ReadView& view, const std::string& code,
                          const std::string& statement);
 
-// All events of a block have one time. So a product that takes on content notes the withdrawals that came before it there.
+// Records the withdrawals that came earlier in this block than the product's new content, and so do
+// not bar it. Times cannot show that order, because all events of a block have the same time.
 void note_cleared_withdrawals(Overlay& overlay, const Context& context, const std::string& product,
                               ByteView digest);
 

@@ -1,4 +1,6 @@
-// The kinds of commitment (contracts/parties/commitments.h): which writes begin one, and how long it can be kept. Pure.
+// Recognises the writes that begin a commitment (contracts/parties/commitments.h), and says whether
+// an administrator can still keep one. Keeping has no time limit of its own: it depends on the
+// state of the listing, meter or other record. Pure.
 #pragma once
 
 #include <optional>
@@ -14,7 +16,7 @@ struct Commitment {
     wire::Money price = {};
 };
 
-// Nothing unless the commitment is the party's, and still acts or would do so again if it were kept.
+// Returns the party's commitment of that name if it is in effect, or would be once it is kept.
 std::optional<Commitment> find_commitment(const ReadView& view, TimeMs time,
                                           const std::string& party, const std::string& name);
 
@@ -23,7 +25,8 @@ bool is_put_on_sale(const Written<wire::ListingRecord>& listing);
 // Whether its seller has just bound itself to the price.
 bool is_price_concluded(const Written<wire::NegotiationRecord>& talks);
 
-// Notes the keys of what the operation began. kEndedWithKey if it carried on something that has ended.
+// Records the signing keys for each commitment that the operation began. Refuses with kEndedWithKey
+// if the operation continued a commitment that has ended.
 Verdict track_commitments(Passage& passage);
 
 }  // namespace sanquan::contracts

@@ -55,7 +55,7 @@ struct EffectPowers {
         return publishes ? require_power(key, power::kPublish) : kPass;
     }
 
-    // Until then, new content only prepares the asset for sale.
+    // Before an asset is processed, new content only prepares it for sale and reaches no buyer.
     static bool was_processed(const Passage& passage, ByteView code) {
         return or_blank(peek<tables::Asset>(passage.before(), code))->stage() >= wire::PROCESSED;
     }
@@ -104,7 +104,7 @@ struct EffectPowers {
                             .exclusive());
     }
 
-    // A source's owner that cosigns gives up its least price for good.
+    // A source's owner that cosigns gives up its minimum price for good.
     Verdict operator()(const Passage& passage,
                        const Written<wire::WaiverRecord>& /*waiver*/) const {
         return title_if(party != passage.context.sender);
@@ -243,7 +243,8 @@ std::map<std::string, Amount> costs_of_key(Passage& passage, Overlay::Position s
     const bool is_gross = passage.context.has(Change::kKeysLimitedByEffects);
     const std::string own = party + "/";
     std::map<std::string, Amount> costs;
-    // The steps of a draft are checked off, because each was charged by itself. So income from one pays for no other.
+    // This skips what the steps of a draft wrote, because each step was charged separately. Income
+    // from one step therefore cannot offset the cost of another.
     for (const RecordKey& key : overlay.unchecked_keys(start)) {
         if (key.table == StateTable::kBalance && key.id.starts_with(own)) {
             costs[std::string(key.id.substr(own.size()))] =

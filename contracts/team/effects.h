@@ -1,4 +1,8 @@
-// What an operation did to the company of an employee's key, read from the records that it wrote. Pure.
+// Works out from an operation's writes which powers an employee's key needs for it, and how much
+// counts against the key's daily spending limit. Pure.
+//
+// Example: one operation debits the company 1,000 yuan, and credits it 300 as one of the payees.
+// The key is charged 1,000 yuan. Under rules version 4, it is charged the difference of 700.
 #pragma once
 
 #include <map>
@@ -16,8 +20,9 @@ Verdict require_power(const KeyWithPowers& key, Powers any_of);
 // of a new product, a copy, an exclusive right, and a right that its holder can sell or pass on.
 Verdict check_effect_powers(Passage& passage, const KeyWithPowers& key);
 
-// By currency: every debit since `start`, whatever was credited beside it, and each escrow to which the key gave up a claim.
-// Under rules version 4, only the fall of the balance.
+// Returns what the key is charged in each currency: all debits since `start`, without deducting
+// credits, plus each escrow to which it gave up the company's claim. Under rules version 4, only
+// the net decrease of the balance counts.
 std::map<std::string, Amount> costs_of_key(Passage& passage, Overlay::Position start,
                                            const std::string& party, const Bytes& key_id);
 

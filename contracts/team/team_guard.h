@@ -1,6 +1,9 @@
 // Holds the team keys that signed (Context::team_keys) to their powers and daily sums.
 //
 // The registry asks before and after every operation, also inside a draft. Pure.
+//
+// Example: a key has a daily sum of 5,000 yuan, and has spent 4,200 today. It can pay 800.00 more,
+// but 800.01 is refused with kDailySumExceeded. The count restarts at midnight in China.
 #pragma once
 
 #include "contracts/core/contract.h"

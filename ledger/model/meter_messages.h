@@ -28,6 +28,7 @@ inline Bytes api_fingerprint(const Chain& chain, ByteView seller, ByteView name)
 }
 
 // The price of a meter's first `calls` calls, rounded up to a minor unit; kAmountOverflow.
+// Example: at 50 fen per 1,000 calls, the first 1 to 20 calls cost 1 fen in all, and 21 cost 2.
 inline Result<Amount> cost_of_calls(const wire::CallOffer& offer, std::uint64_t calls) {
     if (offer.per_calls() == 0) {
         return Amount();

@@ -1,4 +1,5 @@
-// A grant, a listing, an order or a delivery gives content away, so it must respect the rights and duties of its other names.
+// A grant, a listing, an order or a delivery gives somebody the content. It must therefore respect
+// the rights and duties on other assets that have the same content.
 #include "contracts/core/explain.h"
 #include "contracts/core/records.h"
 #include "contracts/doors/content/guards.h"
@@ -63,7 +64,7 @@ Verdict check_delivered_content(const Passage& passage, const wire::OrderRecord&
     const std::string& code = order.asset();
     const Bytes& digest = order.delivered();
     if (digest != asset.content()) {
-        // Without this, any asset would be another name for content that its owners do not have.
+        // Otherwise a seller could use any asset to hand out content that belongs to other owners.
         const ContentClaim claim = claim_to(view, context, code, asset, digest);
         if (claim.lacks_title()) {
             return refuse_copy(code, claim.earlier, digest);

@@ -1,4 +1,9 @@
-// The parts of the door for content. Each guard sees one record that the operation wrote.
+// The postconditions for an asset's content. They keep anybody from escaping an exclusive right, a
+// sale or a withdrawal of consent by registering the same bytes as another asset. Each guard checks
+// one record that the operation wrote.
+//
+// A copy is an asset with the content of an earlier certified one. Twins also have the same owners.
+// The holders of a digest are the assets that have taken on that content.
 #pragma once
 
 #include <string>
@@ -42,7 +47,7 @@ void note_channel(Passage& passage, const std::string& code);
 Verdict require_duties_of_twins(const ReadView& view, const std::string& code,
                                 const wire::AssetRecord& asset);
 
-// exclusivity.cc: an exclusive right covers every name of the content.
+// exclusivity.cc: an exclusive right also covers the other assets with the same content.
 bool has_running_right(const ReadView& view, const Context& context, const std::string& code,
                        wire::Right right);
 bool has_exclusive_right(const ReadView& view, const Context& context, const std::string& code,
@@ -60,14 +65,16 @@ Verdict check_giving_before_4(const Passage& passage, const std::string& code,
                               const wire::AssetRecord& asset, bool leaves_owners);
 
 // permits.cc: consent to a copy, and the decision on one.
-// Frees a buyer who signed before the asset's content got another name.
+// Marks the asset as revised when another asset gets its content, so that a buyer who signed
+// earlier is no longer bound.
 void note_burden(Overlay& overlay, const Context& context, const std::string& code);
 Verdict guard_copy_consent(Passage& passage, const wire::StatementRecord& consent);
 Verdict guard_copy_decision(Passage& passage, const wire::StatementRecord& decision);
 
-// withdrawals.cc: content stays withdrawn under every name.
+// withdrawals.cc: a withdrawal of consent also stops the same content in twins and copies.
 Verdict guard_withdrawal(Passage& passage, const Written<wire::StatementRecord>& withdrawal);
-// How many withdrawals content that the asset takes on now is clear of.
+// Counts any withdrawals that were not counted yet, and returns the total for the asset and its
+// twins. Only later withdrawals stop content that the asset takes on now.
 std::uint64_t settle_withdrawals(Passage& passage, const std::string& code);
 Verdict guard_deletion(Passage& passage, const wire::StatementRecord& certificate);
 Verdict guard_derivation(Passage& passage, const Written<wire::DerivationRecord>& derivation);

@@ -1,5 +1,6 @@
-// Nothing leads from a digest to the twins that were certified under earlier rules. Such a twin is tied when it next
-// trades, and a sale leaves the sellers' names for the twins that are still unknown.
+// Twins that were certified under earlier rules cannot be looked up by their digest. Such a twin is
+// linked to the others when it is next traded. A sale records who the sellers were, so that their
+// remaining twins can be recognised later.
 #include <algorithm>
 
 #include "contracts/core/explain.h"

@@ -37,7 +37,7 @@ wire::ContentHolder* add_holder(const ReadView& view, ContentHolders& holders,
     return &holders.emplace_back(holder);
 }
 
-// A buyer of the asset must learn that a part of its content has another name.
+// A buyer of the asset must learn that a part of its content is also registered as another asset.
 void note_shared_part(Passage& passage, const std::string& code, const std::string& other) {
     wire::ContentTiesRecord ties = load_ties(passage.overlay, code);
     ties.set_shares_with(other);

@@ -1,4 +1,9 @@
-// The parts of the door for ownership. Internal to this folder.
+// The postconditions for a change of an asset's owners. They keep a seller from retaining control
+// of what it sold, or from making it worthless afterwards. Internal to this folder.
+//
+// A product is made from source assets under grants. Whoever sells a product pledges those sources
+// and grants, as far as it controls them: it can no longer end the product by cancelling a source
+// or revoking a grant. A pledge is not collateral for a debt.
 #pragma once
 
 #include <set>
@@ -26,7 +31,8 @@ Verdict check_displacement(Passage& passage, const Handover& handover);
 // reserved_asset.cc: an asset that was ordered stays as its buyer saw it.
 Verdict guard_reserved_assets(Passage& passage);
 
-// sellers.cc: they lose the rights, the income and the post that their shares no longer justify.
+// sellers.cc: sellers lose the rights, the income and the post of responsible officer that their
+// remaining shares do not justify.
 SharesSold shares_sold_by(const std::string& seller, const Handover& handover);
 void take_sellers_rights(Passage& passage, const Handover& handover);
 void pass_officers_post(Passage& passage, const Handover& handover);
@@ -35,7 +41,8 @@ Verdict guard_sold_cooperation(Passage& passage, const Written<wire::AgreementRe
 // series_sale.cc: subscribers follow a series whose control passes.
 Verdict pass_subscribers_on(Passage& passage, const Handover& handover);
 
-// product_sale.cc: the sale of a product pledges its sources, and a later revocation spares it.
+// product_sale.cc: the sale of a product pledges its sources. If a party to that pledge later
+// revokes a source's grant, the grant stays valid for the product.
 void pledge_sources(Passage& passage, const Handover& handover);
 void spare_products(Passage& passage, const std::string& id, const wire::GrantRecord& revoked);
 // A second revocation, by somebody who has not pledged the grant, ends the products too.

@@ -78,7 +78,7 @@ Verdict note_objection(Passage& passage, const Written<wire::ObjectionRecord>& o
     list.erase(std::remove_if(list.begin(), list.end(),
                               [&](const auto& open) { return open.objector() == objector; }),
                list.end());
-    // A dismissed objector's appeal holds nothing.
+    // An appeal against the dismissal of an objection does not keep the price in escrow.
     const bool is_upheld = after && after->state() == wire::OBJECTION_APPEALED &&
                            after->appeal().against() == wire::OBJECTION_UPHELD;
     const bool is_open = after && after->state() == wire::OBJECTION_OPEN;

@@ -1,4 +1,9 @@
-// The parts of the door for payments. payment_door.cc hands each of them the records that it guards. Pure.
+// The postconditions for payments. They ensure that a repeated operation pays only once, that a
+// buyer has time to complain, and that an objection to the asset keeps the price in escrow. Pure.
+//
+// Example: order.acceptance_ms_min is 3 days. An order that allows only 1 hour for acceptance is
+// delivered on Wednesday at 10:00. The buyer can still complain until Saturday at 10:00. From rules
+// version 5 on, a production chain extends that to the end of Monday.
 #pragma once
 
 #include "contracts/doors/passage.h"
@@ -10,7 +15,8 @@
 
 namespace sanquan::contracts::payment {
 
-// A delivery gives the buyer its least time to complain, and a settlement waits for a hold: kAssetObjected, kPriceHeld.
+// On delivery, gives the buyer the minimum time to complain. On settlement, refuses while an
+// objection keeps the price in escrow: kAssetObjected, kPriceHeld, kDecisionAwaited.
 Verdict guard_escrow(Passage& passage, const Written<wire::OrderRecord>& order);
 
 // Keeps the asset's list of the objections that can hold a price. It never refuses.
@@ -25,13 +31,15 @@ void date_former_periods(Passage& passage);
 // Refuses a change of balances that the same operation could make again: kPaymentRepeatable.
 Verdict require_paid_once(Passage& passage);
 
-// A refund from a deposit waits for claims only while a meter is open.
+// Counts the open meters of a deposit. A refund waits for the seller's claims only while one is
+// open.
 void count_open_meter(Passage& passage, const Written<wire::MeterRecord>& meter);
 
-// An agreement lists what each payee has received, so that it can return that much.
+// Adds a payment from a deposit to its agreement's totals, which limit what each payee can return.
 Verdict enter_draw_in_agreement(Passage& passage, const Written<wire::DepositRecord>& deposit);
 
-// The owners of a least price sign for the open channel and for a sample: kBelowLeastPrice.
+// The open channel and a sample give data away, so owners who have set a minimum price must sign
+// for them: kBelowLeastPrice.
 Verdict guard_open_channel(Passage& passage, const Written<wire::ChannelRecord>& channel);
 Verdict guard_sample(Passage& passage, const Written<wire::StatementRecord>& statement);
 

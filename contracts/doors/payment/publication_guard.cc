@@ -1,4 +1,5 @@
-// Nobody gives data away past another owner's least price (contracts/rights/price_waivers.h).
+// Keeps anybody from giving data away unless the owners who set a minimum price have waived it
+// (contracts/rights/price_waivers.h).
 #include <string>
 
 #include "contracts/core/explain.h"

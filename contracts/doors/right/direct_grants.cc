@@ -1,4 +1,5 @@
-// A right that is given without an order is an offer, an order and a delivery at once.
+// A right that is granted directly must meet the requirements of a listing, an order and a
+// delivery.
 #include <algorithm>
 
 #include "contracts/core/checks.h"

@@ -1,4 +1,6 @@
-// The guards of the door "A right is given or used". Each sees one record that an operation wrote.
+// The postconditions for giving or using a right. They apply the same requirements whether the
+// right was ordered or granted directly, and keep a paid right usable. Each guard checks one record
+// that the operation wrote.
 #pragma once
 
 #include "contracts/doors/passage.h"
@@ -14,7 +16,7 @@ Verdict guard_ordered_right(Passage& passage, const Written<wire::OrderRecord>& 
 // direct_grants.cc: a right that is given without an order meets what an order would meet.
 Verdict guard_new_grant(Passage& passage, const Written<wire::GrantRecord>& grant);
 
-// uses.cc: a payment for a use is a sale, and a use outside the mainland is an export.
+// uses.cc: a paid use is checked as a sale, and a use outside the mainland as an export.
 Verdict guard_use(Passage& passage, const Written<wire::UsageRecord>& usage);
 Verdict guard_meter(Passage& passage, const Written<wire::MeterRecord>& meter);
 

@@ -71,7 +71,7 @@ Verdict check_use_as_sale(const Passage& passage, const Use& use, const wire::Mo
                            view);
 }
 
-// A delegate that pays an operator for a use is that operator's customer. A licence met the least price when it was
+// A delegate that pays an operator for a use is that operator's customer. A licence met the minimum price when it was
 // granted, but a delegation did not, so an operator could otherwise sell uses below it.
 Verdict check_delegates_price(const ReadView& view, const Use& use) {
     if (!use.stated.has_paid() || use.grant.right() != wire::OPERATION_MANAGEMENT) {

@@ -1,4 +1,5 @@
-// Keeps the records from which rights/clock.h works out the time that a paid licence has gained.
+// Records when stops begin and end. A paid licence is extended by the time for which a stop barred
+// its use, and rights/clock.h computes that extension from these records.
 #pragma once
 
 #include "contracts/doors/passage.h"

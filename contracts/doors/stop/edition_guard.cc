@@ -1,4 +1,6 @@
-// The stop of an edition has the pause and the clock of every stop, and no correction gets round a stop or the ban on raw data.
+// Treats the stop of an edition like other stops: an overruled office must wait before repeating
+// it, and paid licences are extended by its duration. Also keeps a correction from bypassing a stop
+// or the ban on raw data.
 #include <string>
 #include <string_view>
 #include <utility>

@@ -1,4 +1,5 @@
-// The guards of the door for stops. Each sees one written record.
+// The postconditions for stops, which are measures that bar trade or use. They ensure that every
+// stop can be appealed and ended, and refuse what a stop forbids.
 #pragma once
 
 #include <string_view>
@@ -12,7 +13,7 @@ namespace sanquan::contracts::stop_door {
 
 // What begins or ends a stop: statement_guard.cc and verdict_guard.cc.
 Verdict guard_statement(Passage& passage, const Written<wire::StatementRecord>& written);
-// Keeps an office from repeating alone what was set aside: kStopRepeated.
+// Refuses if an office, acting alone, repeats an overruled verdict too soon: kStopRepeated.
 Verdict check_verdict_pause(const Passage& passage, ByteView case_key);
 Verdict guard_review(Passage& passage, const Written<wire::ReviewRecord>& written);
 Verdict guard_grading(Passage& passage, const Written<wire::AssetRecord>& written);
@@ -25,7 +26,7 @@ Verdict guard_hosts(Passage& passage);
 Verdict guard_asset(Passage& passage, const Written<wire::AssetRecord>& written);
 Verdict check_inherited_stops(const Passage& passage, std::string_view code);
 
-// What the gate asks now: before_4.cc.
+// before_4.cc: these checks run only before rules version 4. Later versions use gate/gate.h.
 Verdict check_sale_before_4(Passage& passage, const Written<wire::AssetRecord>& written);
 Verdict check_trade_before_4(Passage& passage);
 

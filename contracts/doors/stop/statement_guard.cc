@@ -18,7 +18,7 @@ namespace {
 
 // The forms whose questions only an office closes.
 constexpr std::string_view kClosedByOffice = "closed-by-office";
-// BOUND: of one subject. Only its own parties add to them, and they leave by themselves.
+// BOUND: the pending answers on one subject. Only its own parties can add one, and each expires.
 constexpr int kPendingAnswersMax = 128;
 
 // Whether another prohibition of the same case is in force, or was when the case's term ended.
@@ -35,7 +35,8 @@ bool has_other_prohibition(const Passage& passage, const wire::StatementRecord& 
     });
 }
 
-// As with a freeze, the subject is left alone for as long as it was stopped. An unanswered appeal earns the full pause.
+// Returns when the signer may repeat the stop. It waits for as long as the stop lasted, or for
+// stop.pause_ms if the stop lapsed while an appeal was undecided.
 std::uint64_t rest_after_term(const Passage& passage, const wire::StatementRecord& statement,
                               const wire::StopCaseRecord& stop_case) {
     const std::uint64_t ends = stop_case.ends_ms();

@@ -1,4 +1,9 @@
 // What one issuer must invoice to one customer for a month, and how its invoices cover that. Pure.
+//
+// Example: three sales of 100 fen each include 6 % VAT. An invoice for 150 that names the third
+// sale covers that one and 50 of the first. An invoice for 300 would cover all three, and contain
+// 17 fen of VAT. With `rounds_by_invoice`, the sales then show 6, 5 and 6, which add up to it.
+// Otherwise each is rounded alone, to 6.
 #pragma once
 
 #include <compare>

@@ -1,4 +1,8 @@
 // A payment from the side of one party: the columns that a statement has beside debit and credit. Pure.
+//
+// Example: a sale for 10,000 fen pays a fee of 300 and an owner's share of 2,000. The seller's line
+// has gross 10,000, fee 300, shares 2,000 and net 7,700. The owner's line has gross and net 2,000,
+// and the buyer's has cost 10,000.
 #pragma once
 
 #include <cstdint>

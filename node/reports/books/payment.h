@@ -1,4 +1,8 @@
 // What a row of the journal means for the books: who sold, who bought, and who else had a part. Pure.
+//
+// Example: a buyer pays 10,000 fen, of which the exchange gets 300 and an owner 2,000. `gross` is
+// 10,000, and `parts` lists the fee of 300 and the share of 2,000. The seller's 7,700 are not
+// listed.
 #pragma once
 
 #include <cstdint>

@@ -2,6 +2,11 @@
 //
 // A payee that refunds from its own balance has advanced that money, and escrow later pays it back. Neither payment is
 // turnover. Both therefore move between the payee's `received` and `held`, and only they give a step's part a `held`.
+//
+// Example: a buyer pays 900 for three months. After the first, 300 are earned and 600 are in
+// escrow. The seller now refunds 750 from its own balance. Of these, 600 are an advance and only
+// 150 count as refunded, so the deal shows 0 held, 150 net and 750 returned. When escrow pays out
+// the other two months, those sums do not change.
 #pragma once
 
 #include <map>

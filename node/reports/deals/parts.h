@@ -1,4 +1,9 @@
 // Says for which asset each payee of a deal is paid, and what it was promised. Only this folder calls it. Pure.
+//
+// Example: one payee owns two sources of a product, whose grants promise 10 % and 20 %. It received
+// 3,001 fen of a price of 10,005. The first source is credited with a third, rounded down to 1,000,
+// and the last with the remaining 2,001. The exact share is 3,001.5, but a difference of less than
+// one fen counts as paid in full.
 #pragma once
 
 #include <vector>
