@@ -1,4 +1,6 @@
-// Which lists of legs make an agreement. A listing's mode says what its licence needs in return:
+// Checks that the legs of an agreement fit together. A "leg" is one thing that a party gives: a
+// licence, a sum of money or a share of revenue. The mode of a licence's listing says what it needs
+// in return:
 //
 //   AUTHORISE_MODE    nothing, and its seller receives nothing in the whole agreement
 //   EXCHANGE_MODE     a licence from an EXCHANGE_MODE listing of the other party

@@ -67,7 +67,9 @@ Verdict settle_legs(wire::AgreementRecord& agreement, const Context& context, Ov
     agreement.clear_ends_ms();
     Context of_leg = context;
     for (wire::AgreedLicence& licence : *agreement.mutable_licences()) {
-        // Ids are made of the index. Drafts count the same way, but a signature is too heavy for one.
+        // Ids derive from the operation's index, so each leg needs its own. Drafts offset the index
+        // in the same way, but SignAgreement weighs too much to run in a draft, so the ids cannot
+        // collide.
         of_leg.operation_index += static_cast<std::uint32_t>(limits::kOperationsPerTransactionMax);
         if (const Verdict verdict = run_order(agreement, licence, of_leg, overlay, run);
             verdict.refused()) {

@@ -19,7 +19,8 @@
 namespace sanquan::contracts {
 namespace {
 
-// BOUND: payees in one record. The splits name at most 128, and later owners take the rest.
+// BOUND: the payees in one record. The listings' splits name at most 128, and the other entries are
+// for later owners.
 constexpr int kAgreementEntriesMax = 256;
 
 Found<std::vector<Portion>> revenue_portions(const wire::AgreedLicence& licence,

@@ -42,7 +42,7 @@ Verdict require_correctable(const ReadView& view, const Context& context,
         return refuse(Code::kCorrectionTooLarge, {currency, fact("amount", amount)},
                       {fact("amount_at_most", whole)});
     }
-    // A transfer is made whole or not at all.
+    // A bank transfer is never partial, so a payout's credit must be corrected in full.
     return terms.payout().empty() || amount == whole
                ? kPass
                : refuse(Code::kLineMismatch, {currency, fact("amount", amount)},
@@ -115,7 +115,8 @@ Verdict CorrectCreditContract::check(const Preflighted<Operation>& stage, const 
     }
     SANQUAN_TRY_PASS(require_new(view, keys::correction(make_id("K", context))));
     if (!operation.reference().empty() && !context.has(Change::kCorrectionsLeaveDebts)) {
-        // Without a line or a payout to put right, a correction that takes nothing would only waste the one chance.
+        // A credit can be corrected only once. With no line or payout to repair, a correction that
+        // takes nothing would waste that chance.
         return require_funds(view, mistake.member(), make_money(currency, Amount(1)));
     }
     SANQUAN_TRY_PASS(require_room_for_debt(view, mistake.member(), currency));
@@ -155,7 +156,8 @@ Outcome CorrectCreditContract::apply(const Checked<Operation>& stage, Overlay& o
     if (context.has(Change::kCorrectionsLeaveDebts)) {
         note_debt(overlay, id, correction);
     }
-    // The door for stops opens the appeal, and says what was taken.
+    // The postconditions on stops open the time for an appeal, and add the sum taken to the
+    // receipt.
     return {id, {fact("unrecovered", *wanted.minus(taken))}};
 }
 

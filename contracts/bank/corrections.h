@@ -1,4 +1,6 @@
-// Finding and overruling corrected credits. The appeal runs as that against any other revocation. Pure.
+// A bank takes back money that it credited by mistake with a "correction" (CorrectCredit). This
+// file finds the credit, and undoes the correction if the member wins an appeal. That appeal
+// follows the same steps as one against a revocation. Pure.
 #pragma once
 
 #include <string>
@@ -25,7 +27,8 @@ std::string corrected_member(const ReadView& view, ByteView key);
 
 Verdict check_overruled_correction(const ReadView& view, ByteView key);
 
-// The member gets back what was taken. If the bank has given the line to somebody else meanwhile, the bank bears the loss.
+// Returns to the member what the correction took. If the bank has meanwhile credited the same
+// statement line to somebody else, the bank bears the loss.
 void overrule_correction(Overlay& overlay, const Context& context, ByteView key);
 
 }  // namespace sanquan::contracts

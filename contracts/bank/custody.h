@@ -1,4 +1,9 @@
-// Reading custody accounts, and whether they cover the ledger's money. The node's reports use this too. Pure.
+// Reads custody accounts, which are the real bank accounts that back the ledger's money, and
+// computes whether they cover it. The node's reports use this too. A bank is "in office" while it
+// has the role of settlement bank, and "dismissed" afterwards. Pure.
+//
+// Example: the account holds 1,000 fen. Open payouts claim 100, and 50 have arrived but are not yet
+// credited to anybody. That leaves 850, so a supply of 900 on the ledger has a shortfall of 50.
 #pragma once
 
 #include <cstdint>
@@ -14,18 +19,19 @@ namespace sanquan::contracts {
 
 bool is_bank_in_office(const ReadView& view, TimeMs now, ByteView bank);
 
-// Every bank in office succeeds one that is not.
+// Whether `successor` may act for `bank`. Any bank in office may act for a dismissed one.
 bool succeeds_bank(const ReadView& view, TimeMs now, ByteView successor, ByteView bank);
 
 // Whether the organisation is the informatisation authority, or the leading group's office or one of its members.
 bool regulates_banks(const ReadView& view, const Context& context, ByteView organisation);
 
-// Those of dismissed banks too.
+// Returns the currency's accounts, including those of dismissed banks.
 std::vector<wire::CustodyRecord> custody_accounts(const ReadView& view, ByteView currency);
 
 wire::Cover cover_of(const ReadView& view, RulesVersion rules, TimeMs now, ByteView currency);
 
-// The bank has an account whose sums have room for one more step: kCustodyUnknown, kAmountOverflow.
+// Checks that the bank has an account, and that one more operation cannot overflow its totals:
+// kCustodyUnknown, kAmountOverflow.
 Verdict require_custody(const ReadView& view, ByteView currency, ByteView bank);
 // The same for the sender, who must be a settlement bank: kRoleRequired.
 Verdict require_own_custody(const ReadView& view, const Context& context, ByteView currency);
@@ -39,7 +45,8 @@ std::string bank_meant(const Terms& terms, const std::string& sender) {
     return terms.bank().empty() ? sender : terms.bank();
 }
 
-// A bank in office keeps its own account, and with a second office that of a dismissed bank: kRoleRequired, kBankInOffice,
+// Checks that the sender may manage the account of `bank`. A bank in office manages its own, and
+// needs a second_office for that of a dismissed bank: kRoleRequired, kBankInOffice,
 // kSecondOfficeRequired.
 Verdict require_keeper(const ReadView& view, const Context& context, const std::string& bank);
 
@@ -47,10 +54,11 @@ Verdict require_keeper(const ReadView& view, const Context& context, const std::
 Verdict check_bank_sum(std::string_view field, std::int64_t sum);
 // The day lies within the bounds: kBankDay.
 Verdict check_bank_day(std::uint64_t day, std::uint64_t earliest, std::uint64_t latest);
-// Today, except that a demo chain may play a year in a minute.
+// Returns the latest day that a statement line may have. That is today, but a demo chain allows
+// future days so that it can simulate a year in a minute.
 std::uint64_t latest_line_day(const Context& context);
 
-// The amount of money that is at most kBankSumMax.
+// Converts the amount, which must be at most kBankSumMax, to a signed number.
 std::int64_t bank_sum(const wire::Money& money);
 // Zero for a negative sum.
 Amount positive_part(std::int64_t sum);

@@ -1,4 +1,5 @@
-// The only writer of lines and payouts. It keeps the account's sums and the lists of open items in step with them. Pure.
+// Writes a custody account's statement lines and payouts (withdrawals to a bank account). Nothing
+// else writes them, so the account's totals and its lists of open items always match them. Pure.
 #pragma once
 
 #include <cstdint>
@@ -14,7 +15,7 @@ inline bool is_payout_open(const wire::PayoutRecord& payout) {
     return payout.status() == wire::PAYOUT_REQUESTED || payout.status() == wire::PAYOUT_FILED;
 }
 
-// Replaces the line's meaning with a bare one of that kind.
+// Reclassifies the line as `kind`, and clears the other fields of its meaning.
 inline wire::LineMeaning& restate(wire::BankLineRecord& line, wire::LineKind kind) {
     wire::LineMeaning& meaning = *line.mutable_entry()->mutable_meaning();
     meaning.Clear();
@@ -26,7 +27,8 @@ inline wire::LineMeaning& restate(wire::BankLineRecord& line, wire::LineKind kin
 void count_line(wire::CustodyRecord& sums, const wire::BankLineRecord& line, int sign);
 void count_payout(wire::CustodyRecord& sums, const wire::PayoutRecord& payout, int sign);
 
-// One operation's work on an account that exists.
+// Makes one operation's changes to an existing account. The "head" is the record with the account's
+// totals, which close() stores.
 class CustodyBook {
   public:
     CustodyBook(Overlay& overlay, const Context& context, ByteView currency, ByteView bank);

@@ -1,5 +1,10 @@
-// What a correction could not take is the member's debt. That much cannot leave the ledger until the debt is settled, or the
-// correction is overruled. The debt is owed to the currency's custody, so it outlives the bank. Pure.
+// Tracks what members owe after a mistaken credit. A correction takes back at most the member's
+// balance, and the rest becomes a debt. A withdrawal must leave enough to cover the debt until it
+// is settled, or the correction is overruled. The debt is recorded by currency, so it survives a
+// change of bank. Pure.
+//
+// Example: a bank credits 1,000 fen by mistake, and the member spends 700. The correction takes 300
+// and leaves a debt of 700. If the member then earns 900, it can withdraw 200.
 #pragma once
 
 #include <string>

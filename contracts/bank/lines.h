@@ -1,4 +1,6 @@
-// What a statement's line can mean, and what follows from that. BookLine and ResolveLine share it. Pure.
+// Classifies a line of a bank statement, and books its effects. The line's "meaning" says what it
+// is, such as a member's deposit, a payout or the reversal of another line. BookLine and
+// ResolveLine share this code. Pure.
 #pragma once
 
 #include <cstdint>
@@ -14,14 +16,16 @@ Verdict check_meaning(const wire::LineMeaning& meaning);
 Verdict require_meaning(const ReadView& view, const Context& context, ByteView currency,
                         ByteView bank, std::int64_t sum, const wire::LineMeaning& meaning);
 
-// The line is booked, and neither a member nor another line depends on its meaning: kLineUnknown, kLineResolved.
+// Checks that the line exists and can still be reclassified, because neither a member nor another
+// line depends on its meaning: kLineUnknown, kLineResolved.
 Verdict require_loose_line(const wire::BankLineRecord* line, std::uint64_t number);
 
 // Writes the line and all that its meaning causes, and closes the book.
 Outcome give_meaning(CustodyBook& book, wire::BankLineRecord line,
                      const wire::LineMeaning& meaning);
 
-// Makes each the reversal of the other, and writes `other`.
+// Marks the two lines as reversing each other, and writes `other`. If `other` was credited to a
+// member, `line` waits for a correction instead.
 void pair_lines(CustodyBook& book, wire::BankLineRecord& line, wire::BankLineRecord other);
 
 }  // namespace sanquan::contracts

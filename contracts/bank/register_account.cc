@@ -23,7 +23,8 @@ std::string paying_bank(const ReadView& view, TimeMs now, const wire::RegisterAc
     return accounts.size() == 1 ? accounts.front().bank() : std::string();
 }
 
-// In the result, `next` still waits.
+// Returns the sender's accounts. A change whose waiting time is over has moved from `next` to
+// `current`.
 wire::BankAccountRecord present_accounts(const ReadView& view, const Context& context,
                                          ByteView currency) {
     auto record = accounts_of(view, context.time, context.sender, currency)

@@ -1,4 +1,7 @@
 // The months of the books, as in "2026-12". They follow Beijing time, so that both sides of an invoice mean the same payments. Pure.
+//
+// Example: a payment at 16:00 UTC on 31 December 2026 belongs to "2027-01", because that is
+// midnight in Beijing.
 #pragma once
 
 #include <cstdint>

@@ -91,7 +91,8 @@ Outcome RecordInvoiceContract::apply(const Checked<Operation>& stage, Overlay& o
     used.set_credit_note(operation.credit_note());
     insert_ascending(*used.mutable_months(), operation.month());
     store(overlay, key, used);
-    // SECURITY: events show subjects to every member, so the number is none.
+    // SECURITY: every member sees an outcome's subject in the events, so the invoice number must
+    // not be the subject.
     return {};
 }
 

@@ -1,4 +1,6 @@
-// What listings, orders and meters asked before there was one gate. Ledgers replay with the order of these questions. Pure.
+// The permission checks of listings, orders and meters under rules versions 1 to 3. Later versions
+// use the gate (market_gate.h). Do not reorder the checks: a receipt records the first refusal, and
+// old blocks must replay. Pure.
 #pragma once
 
 #include <string>

@@ -1,4 +1,11 @@
 // Divides a price so that rounding favours the owners over the seller who chose it. Pure.
+//
+// The price is first divided by largest remainder, so a fee can be rounded either way. Each owner
+// that was rounded down then takes one minor unit from the seller. If the seller has nothing, that
+// unit comes from a fee that was rounded up.
+//
+// Example: of 101 fen, a fee gets 6%, the seller 64% and an owner 30%. The exact amounts are 6.06,
+// 64.64 and 30.3. The first step gives 6, 65 and 30, and the second 6, 64 and 31.
 #pragma once
 
 #include <cstdint>

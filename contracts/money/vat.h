@@ -1,4 +1,7 @@
 // The VAT that a seller has stated, and its part of a price. Pure.
+//
+// Example: at 6%, a price of 10,000 fen includes 10,000 * 6 / 106 = 566 fen of VAT, rounded from
+// 566.04. If the price does not include VAT, 600 fen come on top.
 #pragma once
 
 #include <optional>

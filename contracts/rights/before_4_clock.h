@@ -1,4 +1,7 @@
 // Paid time under rules versions 2 and 3, where only stops of the asset itself and of the holder count. Pure.
+//
+// Example: a paid licence runs from day 0 to day 30. Freezing the asset for 5 of those days moves
+// its end to day 35. Freezing the seller does not move it.
 #pragma once
 
 #include <cstdint>

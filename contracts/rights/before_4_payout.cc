@@ -24,7 +24,8 @@ std::string payee_for(const Payout& payout, const std::string& seller) {
 std::map<std::string, Dues> dues_by_seller(const Payout& payout, const wire::AssetRecord& asset,
                                            std::vector<Stake> stakes, const Context& context,
                                            const ReadView& view) {
-    // Owners who charge a price of their own share in a reseller's only when their grant says so.
+    // If the owners charge their own fee for a use, they get a royalty on a reseller's fee only
+    // when their grant states one.
     const bool owners_sell = payout.sellers.contains("");
     std::erase_if(stakes, [&](const Stake& stake) {
         return owners_sell && !stake.is_source && !(stake.terms && stake.terms->stated());
@@ -96,7 +97,8 @@ Owners other_owners(const std::string& code, const std::set<std::string>& payees
     return owners;
 }
 
-// What `others` get of a price. Rounded up: uses may cost a few fen each, and nothing of each would be nothing of all.
+// Returns what `others` get of a price. It is rounded up, because uses that cost a few fen each
+// would otherwise never pay them anything.
 Amount part_of(const Owners& others, Amount price, const Context& context, const ReadView& view) {
     const auto least = parameter(view, context, Parameter::kOwnersShareMin);
     return others.empty() ? Amount() : price.share_rounded_up(static_cast<std::uint32_t>(least));

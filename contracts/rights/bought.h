@@ -1,4 +1,5 @@
-// What is still asked of the holder of a paid licence (paid.h) when it uses the licence. Pure.
+// The checks that still apply when a buyer uses a paid licence (paid.h). There are fewer than at
+// the purchase, so that a seller cannot take back what it has sold. Pure.
 #pragma once
 
 #include <string>
@@ -13,8 +14,9 @@ namespace sanquan::contracts {
 bool pays_agreed_fee(const ReadView& view, const Context& context, const GrantLink& licence,
                      const wire::Money& each);
 
-// Stands in for tradable() after a purchase. A seller can reopen the reviews of trade and end its sources' grants, so only
-// adverse verdicts and the ethics review bind the buyer: kLevelCore, kReviewNegative, kReviewMissing, kReviewExpired.
+// Replaces tradable() after a purchase. A seller could make tradable() fail by reopening reviews or
+// ending its sources' grants. So only adverse verdicts and the ethics review bind the buyer:
+// kLevelCore, kReviewNegative, kReviewMissing, kReviewExpired.
 Verdict usable_by_buyer(const ReadView& view, const Context& context, const std::string& code,
                         const std::string& purpose);
 

@@ -5,6 +5,10 @@
 //  3. A period is filled once, however many files it has. One that says "no data" is not late, and is not filled.
 //
 // This file reads the records, and contracts/assets/period_log.h writes them. They begin with rules version 5.
+//
+// Example: in a daily series, Friday's period runs from 00:00 to 24:00 in China. It is missed if it
+// has no edition by the end of Saturday. If the series promises only working days, the seller has
+// until the end of Monday in an ordinary week.
 #pragma once
 
 #include <cstdint>

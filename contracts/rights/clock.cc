@@ -56,7 +56,8 @@ Purchase purchase_of(const ReadView& view, const wire::GrantRecord& licence) {
             std::move(sellers), calls != nullptr};
 }
 
-// The gate passed the purchase, so a stop of the data that began earlier does not reach it.
+// The gate allowed the purchase, so a stop of the data that began before it does not apply to this
+// licence.
 Spans stops_of_data(const ReadView& view, const Context& context, std::string_view code,
                     const Purchase& purchase, std::string_view holder) {
     Spans spans;
@@ -162,8 +163,9 @@ Spans stops_of_licence(const ReadView& view, const Context& context, std::string
     return spans;
 }
 
-// From a renewal's order to the end that it was promised then. A stop before its settlement prolongs the licence before it,
-// and would otherwise take that time from the renewal. Empty if the licence follows no other.
+// Returns the time from a renewal's order to the end that it was promised then, or nothing if the
+// licence is not a renewal. Stops count from the order, because one before the settlement extends
+// the previous licence and would otherwise use up the renewal's time.
 std::optional<Span> time_of_renewal(const ReadView& view, const Context& context,
                                     const wire::GrantRecord& licence) {
     if (!context.has(Change::kOrdersHaveAccounts) || licence.order().empty() ||
@@ -321,7 +323,8 @@ std::uint64_t regained_so_far(const ReadView& view, const Context& context,
     return stopped_between(view, context, order.usage_grant(), licence, {std::min(from, now), now});
 }
 
-// No licence outlasts one that has the longest term and the latest end, and that every seller's stop reaches.
+// Instead of reading every licence, this computes a worst case: one with the longest term and the
+// latest end, extended by the stops of all sellers.
 std::uint64_t sold_until(const ReadView& view, const Context& context, std::string_view code,
                          const wire::GrantIndexRecord& index) {
     const std::uint64_t of_older_licences = sold_until_before_4(view, code, index);

@@ -1,17 +1,23 @@
-// One clock: a paid licence gains the time for which the ledger refused its use through no fault of the buyer. Pure.
+// Computes when a paid licence ends. The licence is extended by the time during which the ledger
+// refused its use through no fault of the buyer. Such a time is a "stop". Pure.
 //
-// The clock stands while
+// The licence's clock pauses while:
 //
-//   the asset is frozen, suspended, objected to, cancelled or without a certificate;
-//   a verdict, a statement or a withdrawal of consent stops its data, or a source or the same content is stopped;
-//   the seller or the holder is frozen, or the listing of its priced calls is barred;
-//   its host may not deliver, or has left without another server following it;
-//   the edition that it bought is stopped and not yet corrected, unless it is a subscription;
-//   the licence is revoked, if an appeal restores it;
-//   a complaint is open, if it is upheld at least in part.
+//  - the asset is frozen, suspended, objected to, cancelled or without a certificate;
+//  - a verdict, a statement or a withdrawal of consent stops its data, or a source or an asset with
+//    the same content is stopped;
+//  - the seller or the holder is frozen, or the listing of its priced calls is barred;
+//  - the seller's host may not deliver, or has left and no other server has replaced it;
+//  - the purchased edition is stopped and not yet corrected, except in a subscription;
+//  - the licence is revoked, provided that an appeal later restores it;
+//  - a complaint is open, provided that it is later upheld at least in part.
 //
-// Stops that overlap count once. The holder's own statements and the licence's own constraints add nothing.
-// The ledger records each stop once (stops.h, data_stops.h, delivery_stops.h), and works out a licence's end when somebody asks.
+// Stops that overlap count once. The holder's own statements and the licence's own constraints add
+// no time. The ledger records each stop once (stops.h, data_stops.h, delivery_stops.h), and
+// computes a licence's end on demand.
+//
+// Example: a licence runs from day 0 to day 30. The asset is frozen from day 10 to day 15, and the
+// seller from day 13 to day 17. The clock pauses for 7 days, so the licence ends on day 37.
 #pragma once
 
 #include <cstdint>
@@ -29,7 +35,7 @@ namespace sanquan::contracts {
 std::uint64_t paid_until(const ReadView& view, const Context& context, std::string_view id,
                          const wire::GrantRecord& grant);
 
-// When the paid licence's clock stood or will stand, ascending and without overlap.
+// Returns the past and future pauses of the paid licence's clock, ascending and without overlap.
 Spans stopped_spans(const ReadView& view, const Context& context, std::string_view id,
                     const wire::GrantRecord& licence);
 
@@ -38,16 +44,18 @@ Spans stopped_spans(const ReadView& view, const Context& context, std::string_vi
 Spans barred_spans(const ReadView& view, const Context& context, std::string_view id,
                    const wire::GrantRecord& licence);
 
-// From now on an office's revocation stops the grant until `until`, which may have passed.
+// Records that an office's revocation stops the grant from now until `until`. A time in the past
+// ends the stop.
 void note_revocation_stop(Overlay& overlay, const Context& context, std::string_view id,
                           std::uint64_t until);
 
-// When its server had the mark "undeliverable". The clock runs meanwhile, but the weeks of a subscription's editions do not.
+// Returns the times when the licence's server was marked "undeliverable". They pause a
+// subscription's inspection weeks, but not the licence's clock.
 Spans undeliverable_spans(const ReadView& view, const Context& context,
                           const wire::GrantRecord& licence);
 
-// Whether the licence would have ended but for a stop of its file that still runs. It then gives no other edition either,
-// because it would otherwise give them for ever.
+// Whether the licence has outlasted its term only because its own file is still stopped. It then
+// gives access to no other edition, because that access might never end.
 bool only_awaits_its_file(const ReadView& view, const Context& context, std::string_view id);
 
 // Those who sold the asset's paid licences, or serve them in a seller's place.
@@ -61,14 +69,15 @@ std::uint64_t stopped_between(const ReadView& view, const Context& context, std:
 std::uint64_t regained_so_far(const ReadView& view, const Context& context,
                               const wire::OrderRecord& order);
 
-// Until when the asset's paid licences bind its owners.
+// Returns an upper bound for the end of the asset's paid licences. The owners are bound by their
+// sales until then.
 std::uint64_t sold_until(const ReadView& view, const Context& context, std::string_view code,
                          const wire::GrantIndexRecord& index);
 
-// Binds the owners for a licence that was just given or restored, with the time that it has gained.
+// Makes sold_until cover a licence that was just granted or restored, including its extension.
 void note_settlement(Overlay& overlay, const Context& context, std::string_view grant);
 
-// Gives the licence the time since the complaint.
+// Extends the licence by the time since the complaint.
 void note_upheld_complaint(Overlay& overlay, const Context& context, std::string_view grant,
                            TimeMs complained);
 

@@ -17,8 +17,9 @@
 namespace sanquan::contracts {
 namespace {
 
-// A released twin shares nothing, because the newcomer would join the owners of its former lead.
-// Neither does a consented copy, because the owners who consented would not know the newcomer.
+// Whether the asset gets a title by having the holder's owners. A released twin gives none, because
+// the new asset would be tied to the owners of its former lead. A copy made by consent gives none,
+// because that consent does not cover the new asset.
 bool shares_owners(const ReadView& view, const wire::AssetRecord& asset,
                    const wire::ContentHolder& holder) {
     return have_same_owners(asset, load_asset(view, lead_of(view, holder.asset()))) &&
@@ -50,7 +51,9 @@ ContentHolders with_title(const ReadView& view, ContentHolders holders) {
     return holders;
 }
 
-// Anybody can read a digest during the public notice, and nobody examines a batch.
+// Whether the asset registered the content before all its holders recorded it as a batch. It then
+// has priority, because anybody can copy a digest from the public notice into a batch, which nobody
+// examines.
 bool precedes_batches(const ReadView& view, std::string_view code, ByteView digest,
                       const ContentHolders& holders) {
     const auto asset = peek<tables::Asset>(view, code);

@@ -1,6 +1,9 @@
-// Whose content a digest is, and by what title another asset may have it. Pure.
+// Decides whether an asset may have content that another asset had first. It needs a "title", which
+// is a ground such as the same owners, the earlier owners' consent or an authority's decision.
+// Pure.
 //
-// Only certified assets hold content, so whoever merely registers a digest first gains nothing.
+// Only certified assets count as holders of content, so merely registering a digest first gains
+// nothing.
 #pragma once
 
 #include <string>
@@ -22,7 +25,8 @@ ContentHolders holders_of(const ReadView& view, ByteView digest);
 // Those of them that came before the asset and its twins.
 ContentHolders holders_before(const ReadView& view, std::string_view code, ContentHolders holders);
 
-// Whether the holder's owners can pass the content on: it is certified, has no mere consent, and no appeal can still end its title.
+// Whether the holder's owners can give another asset a title. The holder must be certified, must
+// not itself rely on another's consent, and must have a title that no appeal can still end.
 bool can_pass_on(const ReadView& view, const Context& context, const wire::ContentHolder& holder);
 
 struct ContentClaim {

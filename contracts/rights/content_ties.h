@@ -1,7 +1,9 @@
-// What ties an asset to other assets with the same content. Pure. contracts/doors/content writes what is read here.
+// Reads the links between assets that have the same content. The postconditions on content write
+// them. Pure.
 //
-// Twins are assets that the same owners had certified with the same content. They count as one asset: the twin that was
-// sold last leads, and a twin whose owners differ from the lead's rests, so that it gives no rights.
+// "Twins" are assets that the same owners had certified with the same content. They count as one
+// asset, so that the content cannot be sold twice. The twin that was sold last is the "lead". A
+// twin whose owners differ from the lead's "rests", which means that it gives no rights.
 #pragma once
 
 #include <set>
@@ -25,13 +27,14 @@ struct Twins {
     std::string first;  // the asset whose ties hold the record
     wire::TwinsRecord record;
 };
-// An asset without twins is its own first.
+// For an asset without twins, `first` is the asset itself.
 Twins twins_of(const ReadView& view, std::string_view code);
 
 // The asset whose owners own the content of `code`.
 std::string lead_of(const ReadView& view, std::string_view code);
 
-// Its twins and its original. An authority's decision for a copy says that the earlier asset was no original.
+// Returns the asset's twins, and the asset that it is a copy of. The latter is left out if an
+// authority decided in favour of the copy.
 std::set<std::string> assets_tied_to(const ReadView& view, std::string_view code);
 
 bool have_same_owners(const wire::AssetRecord& one, const wire::AssetRecord& other);
@@ -41,7 +44,8 @@ bool twin_rests(const ReadView& view, std::string_view code, const wire::AssetRe
 // The asset that `code` is a copy of or shares a part with, and the copies that its owners consented to, ascending.
 std::vector<std::string> copies_of(const ReadView& view, const std::string& code);
 
-// Whether the statement is a withdrawal of consent that stops trade. After its answer it still stops the old content.
+// Whether the statement is a withdrawal of consent that stops trade. A withdrawal that has been
+// answered still stops the old content.
 bool withdrawal_stands(const ReadView& view, const wire::StatementRecord& statement);
 
 // Whether an asset that is classed as personal data is public data too.

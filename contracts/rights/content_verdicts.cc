@@ -63,7 +63,8 @@ void mark_negative(wire::AssetRecord& asset, wire::ReviewKind kind) {
     set_review(asset, mark);
 }
 
-// A product answers for its sources, except where an authority has judged the product itself to be harmless.
+// A product inherits the levels and negative reviews of its sources, except where an authority has
+// judged the product itself to be harmless.
 void inherit_from_sources(const ReadView& view, const Context& context, std::string_view code,
                           wire::AssetRecord& product) {
     const auto derivation = load_existing<wire::DerivationRecord>(view, keys::derivation(code));

@@ -1,7 +1,9 @@
-// The stops that follow the data into products, twins and copies. Pure.
+// Records the stops that also apply to other assets with the same data: products made from it,
+// twins (content_ties.h) and copies. clock.h extends paid licences by them. Pure.
 //
-// A stop is recorded once, at the asset or the content that it names (doors/stop/clock_guard.cc). An asset that gets free
-// of a stop which goes on elsewhere, for instance by a review of its own, records that release.
+// The postconditions on stops record each one once, at the asset or the content that it names. One
+// asset can become exempt while the stop continues for others, for instance by passing a review of
+// its own. That asset then records a "release".
 #pragma once
 
 #include <string_view>
@@ -21,10 +23,11 @@ DataStops data_stops_reaching(const ReadView& view, const Context& context, std:
 // The stops recorded at `subject` that have not ended.
 DataStops standing_data_stops(const ReadView& view, TimeMs now, ByteView subject);
 
-// From now on, exactly these stops stand at `subject`. One that is running already keeps its beginning.
+// Replaces the running stops of `subject` with `standing`. A stop that continues keeps its start
+// time.
 void set_data_stops(Overlay& overlay, TimeMs now, ByteView subject, DataStops standing);
 
-// From now on, these running stops spare the asset.
+// Exempts the asset from these running stops, from now on.
 void release_data_stops(Overlay& overlay, TimeMs now, std::string_view code,
                         const DataStops& stops);
 

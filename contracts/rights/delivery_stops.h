@@ -1,6 +1,9 @@
-// When a licence's file could not be had, although neither the asset nor its seller was stopped. Pure.
+// The times when a buyer could not download a file, although neither the asset nor its seller was
+// stopped. Either an office had stopped that edition, or its server was unavailable. Pure.
 //
-// The door for stops records these spans (doors/stop/edition_guard.cc, host_guard.cc), and clock.h gives the time back.
+// The postconditions on stops record the stops of editions and hosts, and clock.h extends paid
+// licences by them. The mark "undeliverable" and a withdrawn service only pause a subscription's
+// inspection weeks.
 #pragma once
 
 #include <string_view>
@@ -11,7 +14,8 @@
 
 namespace sanquan::contracts {
 
-// When an office's stop kept this content of the asset away, or the correction that stood in its place at the time.
+// Returns the times when an office had stopped this content. Once a correction has replaced it, the
+// correction's stops count instead.
 Spans stops_of_edition(const ReadView& view, std::string_view code, ByteView content);
 
 // The key of the role that the host's offer rests on.
@@ -39,7 +43,7 @@ void note_service_resumed(Overlay& overlay, const Context& context, std::string_
 // When the organisation owned the series, and had a service or a host for it that was neither stopped nor marked.
 Spans spans_served_as_owner(const ReadView& view, TimeMs now, std::string_view code,
                             std::string_view owner);
-// These keep that time known after a server or the owners have changed.
+// These record the history that spans_served_as_owner needs, when a server or the owners change.
 void note_past_service(Overlay& overlay, const Context& context, std::string_view seller,
                        std::uint64_t since_ms);
 void note_past_hosting(Overlay& overlay, const Context& context, const wire::HostedRecord& hosted);

@@ -18,7 +18,7 @@ Bytes ordered_content(const ReadView& view, const wire::OrderRecord& order,
                       const wire::AssetRecord& asset);
 
 // All operations of a block have the same time, so times cannot tell whether an order or a processing came first.
-// The door for content calls these for each new one. Otherwise a seller could swap the content in the order's own block.
+// The postconditions on content call these for each new one. Otherwise a seller could swap the content in the order's own block.
 void track_processing(Overlay& overlay, std::string_view code, const wire::AssetRecord& asset);
 void track_order(Overlay& overlay, const wire::OrderRecord& order, const wire::AssetRecord& asset);
 

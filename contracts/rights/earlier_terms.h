@@ -1,5 +1,7 @@
-// A holder of two grants sells under the one that suits it. So a second grant keeps the share and the least prices that the
-// owners stated in a running one, unless they sign that it lowers them. Pure.
+// Keeps owners from lowering their terms by accident. An operator with two grants can sell under
+// the cheaper one. So a second grant must keep the royalty rate and the minimum prices that a
+// running one states, unless the owners set `lowers_terms`. Co-owners who all sign a grant to one
+// of themselves need not set it. Pure.
 #pragma once
 
 #include "contracts/core/contract.h"

@@ -1,5 +1,6 @@
-// What is left to those who no longer own an asset. A seller's income passes to the owners, and an owner that an office
-// displaced may still object. The door for ownership writes what is read here. Pure.
+// Answers two questions about an asset's former owners. One that sold its shares no longer earns
+// from the licences that it granted: the present owners do. One that an office removed may still
+// object. The postconditions on ownership write the records. Pure.
 #pragma once
 
 #include <set>
@@ -12,8 +13,9 @@
 
 namespace sanquan::contracts {
 
-// Those who granted a link of the chain under an operation right that a seller gave up with its shares, or under a
-// delegation of that right. What they would earn belongs to the asset's owners.
+// Returns the grantors in `chain` whose income now goes to the asset's owners. They acted under an
+// operation right that its holder gave up when it sold its shares, or under a delegation of that
+// right.
 std::set<std::string> former_sellers(const ReadView& view, const std::vector<GrantLink>& chain);
 
 // Whether the grantor of `licence` is one of them.

@@ -1,4 +1,8 @@
-// The least price per call that owners fix in a grant. It binds the operator's delegates and products too. Pure.
+// The minimum price per call that owners set in a grant. It binds the operator's delegates and
+// products too. Pure.
+//
+// Example: the minimum is 5 fen a call. A licence for 100 calls at 2 fen each passes if its order
+// costs at least 300 fen, which adds 3 fen a call. The comparison does not round.
 #pragma once
 
 #include "contracts/core/contract.h"
@@ -8,7 +12,7 @@
 
 namespace sanquan::contracts {
 
-// The shape of the grant's least price per call, if it names one: kRevenueTermsInvalid and the codes of money.
+// The shape of the grant's minimum price per call, if it names one: kRevenueTermsInvalid and the codes of money.
 Verdict check_least_call_price(const ReadView& view, const wire::GrantRight& grant);
 
 // A call costs the offer's price, and its part of `order_price` if the licence counts its calls: kBelowLeastCallPrice.

@@ -44,7 +44,7 @@ std::set<std::string> majority_side(const ReadView& view, const Stake& stake,
     return side;
 }
 
-// `apart` is what the owners get for something else than this asset.
+// `apart` holds the royalties that owners get for other assets, which are not redistributed.
 void level_minority(Shares& shares, const wire::AssetRecord& asset,
                     const std::set<std::string>& majority, Dues apart) {
     const auto earned = [&](const std::string& payee) {
@@ -72,7 +72,8 @@ void level_minority(Shares& shares, const wire::AssetRecord& asset,
     }
 }
 
-// The majority can revoke the agreed grant, so only its end date counts.
+// A pact lasts until its end date even if its grant is revoked, because the majority alone could
+// revoke that.
 Shared<wire::PactRecord> running_pact(const ReadView& view, const Context& context,
                                       const std::string& code, const wire::AssetRecord& asset) {
     const auto pact = peek<tables::RevenuePact>(view, code);
@@ -165,7 +166,7 @@ void note_majority(Overlay& overlay, const Context& context, const wire::GrantRi
         agreed.set_per_calls(std::max(grant.per_calls(), 1U));
         const bool states_terms =
             grant.owners_basis_points() != 0 || grant.has_price_min() || grant.has_call_price_min();
-        // A signature under a short grant gives up no longer pact.
+        // The new terms do not replace a pact that lasts longer than this grant.
         if (states_terms && asset->owners_size() > 1 &&
             (!pact || pact->until_ms() <= agreed.until_ms())) {
             store(overlay, keys::pact(grant.asset()), agreed);
@@ -200,7 +201,8 @@ void level_minorities(wire::Split& split, const ReadView& view, const Context& c
             continue;
         }
         spread_among_owners(split);
-        // A product's owners have accepted the shares of its sources. A source's minority never saw the other sources.
+        // A product's owners accepted its sources' royalties, so those are not redistributed. A
+        // source's minority never agreed to the other sources, so nothing is exempt there.
         const std::vector<Stake> accepted(stake.is_source ? stakes.end() : stakes.begin() + 1,
                                           stakes.end());
         level_minority(*split.mutable_shares(), *stake.record, majority,

@@ -1,5 +1,6 @@
-// Processing ends an asset's reviews, and with them every seller's trade. These rules remember who
-// sells, so that one operator cannot stop another. Pure.
+// Keeps one operator from interrupting another's sales. Processing an asset ends its reviews, and
+// nobody can sell it until they are repeated. So the ledger records who offers the asset, and
+// processing needs the owners' signatures while somebody else does. Pure.
 #pragma once
 
 #include <string>

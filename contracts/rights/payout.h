@@ -1,4 +1,9 @@
-// Pays a price that passes no escrow: a use, which may have several sellers, or a product sold whole. Pure.
+// Divides and pays a price directly, without escrow. That is the fee for one use of a licence, or
+// the price of a product that is sold whole. A use can have several sellers: each is paid `price`,
+// which split.h then divides. Pure.
+//
+// Example: a use costs 15 fen, and its only seller owes the owner a royalty of 25%. The owner's
+// 3.75 fen are rounded up to 4, and the seller gets 11.
 #pragma once
 
 #include <cstdint>

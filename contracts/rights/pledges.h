@@ -1,6 +1,8 @@
-// What the buyer of a product can rely on in its sources. Whoever sold the product or signed the sale has pledged them:
-// it may still revoke a source grant, but the products that rest on that grant go on. The door for ownership writes what is
-// read here. Pure.
+// Protects the buyer of a product from losing the product's sources. Pure.
+//
+// A source's owner "pledges" its grant by selling the product or signing the sale. It may still
+// revoke that grant, but the revocation then spares the products that were made under it. The
+// postconditions on ownership write the records.
 #pragma once
 
 #include <cstdint>
@@ -15,10 +17,11 @@
 
 namespace sanquan::contracts {
 
-// A source grant and all that it rests on, as products see them: without the revocations that spare them.
+// Returns a source's grant and its ancestors. Revocations that spare products are cleared in the
+// result.
 std::vector<GrantLink> source_chain(const ReadView& view, std::string_view grant);
 
-// When the first link of such a chain ends, by its own term or by one of the others.
+// Returns the earliest expiry or revocation in such a chain.
 std::uint64_t chain_end_ms(const std::vector<GrantLink>& chain);
 
 // Whether `parties` own so much of the asset that the other owners cannot revoke a grant on it.
@@ -30,15 +33,18 @@ std::set<std::string> willing_sellers(const ReadView& view, const Context& conte
                                       const wire::AssetRecord& product,
                                       std::set<std::string> sellers);
 
-// Whether the grant was revoked and still serves products. Whoever has not pledged it can revoke it once more.
+// Whether the grant was revoked, but remains valid for products. A party that has not pledged it
+// can revoke it again.
 bool is_spared(const ReadView& view, std::string_view grant);
 
-// The last change that concerns the buyer of an asset but stands in another record than the asset's revision: a pledge of
-// the asset, a seller's loss of a source, or a new grant deeper down. 0 if there is none.
+// Returns the time of the last change that matters to the asset's buyer and that revision.h does
+// not record, or 0. That is a pledge of the asset, a seller's loss of a source, or a new grant
+// further down among the sources.
 TimeMs last_change_of_sources(const ReadView& view, const std::string& code,
                               const wire::AssetRecord& asset, const std::string& buyer);
 
-// Changes with the same events; empty while none has happened. A pledge to `buyer` alone is left out.
+// Returns a value that changes with each of those events, and is empty before the first. A pledge
+// to `buyer` alone is left out.
 Bytes state_of_sources(const ReadView& view, const std::string& code,
                        const wire::AssetRecord& asset, const std::string& buyer);
 

@@ -1,5 +1,6 @@
-// A minimum price binds only the listed figure. A subscription's term and history, or an early end, can make it worth
-// much less, so the owners who set it sign for those. Pure.
+// Keeps a seller from evading a minimum price, which is compared only with the listed price. A long
+// subscription can make the data much cheaper through its term and history, and so can an early end
+// with a refund. Both therefore need the consent of the owners who set the minimum. Pure.
 #pragma once
 
 #include <string>
@@ -9,8 +10,9 @@
 
 namespace sanquan::contracts {
 
-// The owners of every minimum price above a sale of `asset` under `grant` have signed.
-// kBelowLeastPrice, with a `signature_of` for each who has not.
+// Checks that the owners have signed for every minimum price that binds a sale of `asset` under
+// `grant`. Their majority is enough, unless a pact requires all (minority.h). Refuses with
+// kBelowLeastPrice, and a `signature_of` for each missing owner.
 Verdict require_price_setters(const ReadView& view, const Context& context,
                               const std::string& asset, const std::string& grant);
 

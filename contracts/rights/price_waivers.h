@@ -1,5 +1,8 @@
-// A sample and the open channel give data away, so they need the signature of all owners whose least price they pass.
-// In both functions, an empty `sample` stands for the open channel. Pure.
+// A sample and the open channel give data away for free. If a source of the data has a minimum
+// price, its owners must waive that price by signing. Their majority is enough, unless a pact
+// requires all (minority.h). Pure.
+//
+// In both functions, an empty `sample` stands for the open channel.
 #pragma once
 
 #include <string>
@@ -8,11 +11,12 @@
 
 namespace sanquan::contracts {
 
-// Records the least prices of the asset's sources that the operation's signers give up.
+// Records the minimum prices of the asset's sources that the operation's signers give up.
 void note_waivers(Overlay& overlay, const Context& context, const std::string& code,
                   ByteView sample);
 
-// Each download asks too, because a source's grant can be renewed with a least price: kBelowLeastPrice.
+// Refuses with kBelowLeastPrice if a waiver is missing. Each download checks this too, because a
+// source's grant can be renewed with a minimum price.
 Verdict require_least_prices_waived(const ReadView& view, const Context& context,
                                     const std::string& code, ByteView sample);
 

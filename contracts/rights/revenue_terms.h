@@ -1,5 +1,6 @@
-// The share and the least price that owners fix in a grant. They follow the grant into every
-// delegation and product, and dues.h turns them into money. Pure.
+// The royalty rate and the minimum price that owners set in a grant. They also bind every grant
+// that is delegated from it, and every product made under it. dues.h computes each owner's royalty
+// from them. Pure.
 #pragma once
 
 #include <cstdint>
@@ -13,7 +14,7 @@
 
 namespace sanquan::contracts {
 
-// An asset whose data is being sold.
+// An asset whose owners earn a royalty from a sale: the asset that is sold, or one of its sources.
 struct Stake {
     std::string asset;
     Shared<wire::AssetRecord> record;
@@ -23,22 +24,26 @@ struct Stake {
     Shared<wire::PromiseRecord> promise = {};  // read only for an asset with several owners
 };
 
-// What `owner` held when the others made the stake's grant without it; 0 if it was not outvoted.
+// Returns the basis points that `owner` held when the other owners made the grant without it, or 0
+// if it was not outvoted.
 std::uint32_t outvoted_share(const Stake& stake, const std::string& owner);
 
-// The stakes in a sale of `asset` under `grant`: the asset itself and its sources of every depth.
-// An empty `grant` means that the owners sell, which leaves only the sources.
+// Returns the royalty sources of a sale of `asset` under `grant`: first the asset itself, then its
+// sources at every depth. An empty `grant` means that the owners sell, so the asset itself is left
+// out.
 std::vector<Stake> stakes_in(const ReadView& view, const std::string& asset,
                              const std::string& grant);
 
-// Whether a least price was agreed, and `price` is lower or in another currency.
+// Whether a minimum price was agreed, and `price` is lower or in another currency.
 bool undercuts(const wire::Money& price, const wire::Money& agreed);
 
-// kBelowLeastPrice, also for another currency or no price at all.
+// Refuses with kBelowLeastPrice if `price` is below a source's minimum, is in another currency than
+// that minimum, or is missing.
 Verdict require_least_price(const std::vector<Stake>& stakes, const wire::Money& price);
 
-// For a grant outside an order: its own terms are valid, and a licence asks for every least price
-// above it. kRevenueTermsInvalid, kOwnerShareTooLow, kBelowLeastPrice, kGrantLowersTerms.
+// Checks the terms of a grant that is made without an order. A licence must charge, for each use,
+// at least every minimum price that it inherits. The codes are kRevenueTermsInvalid,
+// kOwnerShareTooLow, kBelowLeastPrice and kGrantLowersTerms.
 Verdict check_revenue_terms(const wire::GrantRight& grant, const Context& context,
                             const ReadView& view);
 

@@ -1,6 +1,7 @@
-// An office's revocation takes effect at once, but it is a stop until nobody can appeal it any more. Pure.
+// Reads revocations by an office that are not final yet. Such a revocation takes effect at once,
+// but an appeal can still undo it, so it counts as a temporary stop. Pure.
 //
-// doors/stop/revocation_guard.cc records it, and assets/revocation_stops.h undoes it.
+// The postconditions on stops record it, and assets/revocation_stops.h undoes it.
 #pragma once
 
 #include <string_view>
@@ -14,8 +15,8 @@ namespace sanquan::contracts {
 // The revocation of the record at `subject`, unless it is final.
 Shared<wire::RevocationRecord> open_revocation(const ReadView& view, TimeMs now, ByteView subject);
 
-// Whether the revoked grant was paid for, or carries a sold product, and can still come back. Until that is decided,
-// nobody gets an exclusive right in its place.
+// Whether an appeal can still restore a revoked grant that was paid for, or that a sold product
+// depends on. Until that is decided, nobody gets a conflicting exclusive right.
 bool keeps_its_place(const ReadView& view, const Context& context, std::string_view id,
                      const wire::GrantRecord& grant);
 

@@ -1,4 +1,8 @@
 // The arithmetic of a split in basis points. split.h says what it must achieve. Pure.
+//
+// Example: the owners together have 9,000 basis points of a price, and own 66.67% and 33.33% of the
+// asset. spread_among_owners rounds the smaller owner's 2,999.7 up to 3,000, which leaves 6,000 for
+// the larger one.
 #pragma once
 
 #include <cstdint>

@@ -14,13 +14,15 @@
 namespace sanquan::contracts {
 namespace {
 
-// It is coprime to 10,000 and near its golden section, so few turns already come close to the owners' shares.
+// This step is coprime to 10,000 and near its golden section, so a few turns already come close to
+// the owners' shares.
 constexpr std::uint64_t kTurnStep = 6'181;
 
 Dues dues_in(const ReadView& view, const Context& context, const Earning& earning,
              const wire::AssetRecord& asset, std::vector<Stake> stakes, DuesRounded rounded) {
     const bool owners_sell = earning.seller.empty();
-    // Owners who charge a price of their own share in a reseller's only when their grant says so.
+    // If the owners charge their own fee for a use, they get a royalty on a reseller's fee only
+    // when their grant states one.
     std::erase_if(stakes, [&](const Stake& stake) {
         const bool is_stated = stake.terms && stake.terms->stated();
         return !stake.is_source && (owners_sell || (earning.owners_charge_too && !is_stated));
@@ -93,7 +95,8 @@ std::vector<Amount> divide_among_owners(Amount sum, const wire::Split& split, st
     for (const wire::OwnershipShare& owner : split.owners()) {
         owners.push_back({owner.organisation(), owner.basis_points(), Portion::Kind::kOwner});
     }
-    // Of so small a sum, a minority that split its share among friends would get most if each were rounded up.
+    // Owners are not all rounded up in so small a sum. A minority could otherwise take most of it
+    // by spreading its share among friends.
     if (sum < Amount(owners.size() * owners.size())) {
         return turn == 0 ? divide_price(sum, owners) : divide_in_turn(sum, owners, turn);
     }

@@ -1,11 +1,16 @@
-// One split. Every payment is divided here: for a licence, a package, a call, a use, a share of revenue or an asset. Pure.
+// Divides a payment among tax, fees, owners and seller. Payments for licences, packages, calls,
+// uses, revenue shares and assets all follow these rules. Pure.
 //
-// 1. Tax and fees are those of the listing or the sale.
-// 2. Each owner of the asset and of its sources gets at least its part of the share in its grant (dues.h).
-// 3. An owner who was outvoted gets as much for each share as the majority pays itself (minority.h).
-// 4. The seller gets the rest, and bears the rounding.
+//  1. The listing or the sale states the tax and the fees.
+//  2. Each owner of the asset and of its sources gets at least its royalty (dues.h).
+//  3. If a majority of co-owners pays itself, the others get the same rate (minority.h).
+//  4. The seller gets the rest, and pays for rounding the owners' amounts up.
 //
-// The split is fixed when the buyer's money is set aside, so nobody gains by choosing the moment of a payment.
+// The split is fixed when the buyer's money is set aside, so nobody gains by choosing the moment of
+// a payment.
+//
+// Example: a listing gives 6% to tax, 4% to the exchange, 60% to the owner and 30% to the seller. A
+// price of 1,001 fen pays them 60, 40, 601 and 300 fen.
 #pragma once
 
 #include <cstdint>
@@ -31,9 +36,11 @@ struct Earning {
     bool owners_charge_too = false;  // the same use pays the owners a fee of their own
 };
 
-// The written split while it is fair to today's owners. Otherwise its tax and fees stay, and the rest is divided anew.
+// Returns `earning.written` if that still gives the present owners their dues. Otherwise the owners
+// get their dues first, the written tax and fees come out of the remainder, and the seller gets the
+// rest. Rule 3 applies in both cases.
 wire::Split split_of(const ReadView& view, const Context& context, const Earning& earning);
-// The same for a caller that has read the stakes.
+// The same, for a caller that has already read the royalty sources.
 wire::Split split_of(const ReadView& view, const Context& context, const Earning& earning,
                      const std::vector<Stake>& stakes);
 
@@ -41,11 +48,13 @@ wire::Split split_of(const ReadView& view, const Context& context, const Earning
 Verdict check_earning(const ReadView& view, const Context& context, const Earning& earning,
                       const std::vector<Stake>& stakes, Amount price);
 
-// The earning of a seller that has sold the asset. The owners take its place, and pay only the tax and the exchange.
+// Redirects an earning to the asset's owners, after its seller has sold the asset. Of the written
+// split, only the tax and the exchange's fee remain.
 Earning passed_to_owners(const Earning& earning);
 
-// One part for each share, in their order; they sum to `price`. Co-owners take turns at a minor unit that they cannot
-// divide, if `turn` counts a series of payments from 1.
+// `divide` returns one part for each share, in order, and the parts sum to `price`. A share of the
+// owners together gives one part for each owner. If n co-owners divide less than n * n minor units,
+// they take turns at being rounded up. For that, `turn` numbers a series of payments from 1.
 using Parts = std::vector<wire::SettlementPart>;
 Parts divide(Amount price, const wire::Split& split, std::uint64_t turn = 0);
 

@@ -1,5 +1,6 @@
-// An asset's status as the rules read it. The stored status can say more than is true: a suspension lapses
-// without a write, and an appeal against a dismissed objection stops trade but not use. Pure.
+// Computes an asset's effective status, which can differ from the stored one in two ways. A
+// suspension expires without a write, so the record may still say SUSPENDED. And an appeal against
+// a dismissed objection makes the asset OBJECTED, but stops only trade and not use. Pure.
 #pragma once
 
 #include <optional>
@@ -31,9 +32,10 @@ bool use_goes_on(const ReadView& view, std::string_view code, const wire::AssetR
 Verdict require_no_appeal_possible(const ReadView& view, const Context& context,
                                    std::string_view code);
 
-// The state as it applies to the holder of a licence: an asset whose use goes on is not OBJECTED.
-// A delivered licence also ignores stops under other names, because those would not give its paid time back.
-// Every rule about a use, its payment and its sources can then be asked unchanged.
+// Shows the state as it applies to a licence's holder, so that the rules about uses need no special
+// cases. An asset for which use_goes_on holds does not appear as OBJECTED. For a licence from an
+// order, the view also hides verdicts on other assets with the same content, which would not give
+// its paid time back.
 class LicenseeView final : public ReadView {
   public:
     LicenseeView(const ReadView& state, const Context& context, const wire::GrantRecord& licence)

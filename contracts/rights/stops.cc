@@ -36,7 +36,7 @@ void note_asset_stop(Overlay& overlay, const Context& context, std::string_view 
 }
 
 void note_freeze_stop(Overlay& overlay, const Context& context, const std::string& name) {
-    // The name of an inherited stop goes on with its heir.
+    // An inherited stop's name ends with the asset that inherits it, which is cut off here.
     const std::string subject = name.substr(0, name.find('/', name.find('/') + 1));
     if (subject.starts_with("organisation/")) {
         note_stop(overlay, subject, context.time, frozen_until(overlay, context, subject));

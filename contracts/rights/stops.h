@@ -1,5 +1,8 @@
 // When an asset, an organisation, a listing or a grant was stopped. A stop costs one write, however many licences it
 // concerns; clock.h works out their ends from it. Pure.
+//
+// Example: for the term [0, 30) and the stops [10, 15), [32, 34) and [40, 50), end_after returns
+// 37. The first stop moves the end to 35, so the second counts too. The third begins after the end.
 #pragma once
 
 #include <cstdint>
@@ -54,11 +57,12 @@ std::uint64_t use_resumes(const ReadView& view, const Context& context, std::str
 // Whether an office or an objection keeps buyers from using the asset now.
 bool is_use_stopped(const ReadView& view, const Context& context, std::string_view code);
 
-// From now on the subject is stopped until `until`, which may have passed.
+// Records that the subject is stopped from now until `until`. A time in the past ends the running
+// stop.
 void note_stop(Overlay& overlay, ByteView subject, TimeMs now, std::uint64_t until,
                std::uint64_t sold_until_ms = 0);
 
-// Records a stop that turns out to have been one only at its end.
+// Records a stop after it has ended, such as the time of a complaint that was upheld.
 void note_past_stop(Overlay& overlay, ByteView subject, Span span);
 // The same for several, ascending, with one write.
 void note_past_stops(Overlay& overlay, ByteView subject, const Spans& spans);

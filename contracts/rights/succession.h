@@ -1,6 +1,6 @@
 // Subscribers follow a series that is sold. Pure.
 //
-//  1. When control of a series passes, the door for ownership records a handover. Orders and licences stay as they are.
+//  1. When control of a series passes, the postconditions on ownership record a handover. Orders and licences stay as they are.
 //  2. If a subscription's seller gave up its rights in the handover, the largest new owner serves in its place.
 //  3. What is delivered after a handover pays the new owners (contracts/market/deposits/tenures.h).
 //

@@ -1,4 +1,5 @@
-// Where the uses of a licence count, and who sells them. Pure.
+// Finds the grants whose use counters rise when a licence is used, and the seller of that use.
+// Pure.
 #pragma once
 
 #include <cstdint>
@@ -12,15 +13,16 @@ namespace sanquan::contracts {
 // The kind under which the references of uses are unique.
 inline constexpr ByteView kUseReference = "use";
 
-// The grants at which a use counts: up to a licence that an order paid for. Its uses were taken from
-// what it rests on when it was delivered, and lie within what that allows, so that no seller uses up
-// what it sold.
+// Returns the links of `chain` that count a use. They end at the first licence that came from an
+// order. All its uses were charged to its ancestors at the delivery, so that a seller cannot use up
+// what it has sold.
 std::vector<GrantLink> counting_links(const ReadView& view, std::vector<GrantLink> chain);
 
 // The uses that were counted at this link.
 std::uint64_t uses_at(const ReadView& view, const GrantLink& link);
 
-// The owners of the day are paid under an owner's grant, so the largest of them replaces a grantor who has sold.
+// Returns the grantor, or whoever has taken over its subscription. If an owner made the grant and
+// has since sold its shares, returns the largest present owner.
 std::string seller_of_use(const ReadView& view, const wire::GrantRecord& grant);
 
 const std::string& largest_owner(const wire::AssetRecord& asset);

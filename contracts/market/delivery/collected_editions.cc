@@ -50,7 +50,8 @@ std::uint32_t replaced_by_batch(const ReadView& view, const Context& context,
     return stopped == others.end() ? 0 : stopped->number();
 }
 
-// A batch without a note weighs too little to look through a product's sources, so the product counts as sensitive.
+// The weight of a batch without a note does not cover reading a product's sources, so a product is
+// assumed to be sensitive.
 std::vector<wire::Role> reviewers_of_batch(const ReadView& view, const Context& context,
                                            const wire::RecordCollection& batch) {
     const std::string& code = batch.asset();

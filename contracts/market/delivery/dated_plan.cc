@@ -49,8 +49,9 @@ DatedPlan::DatedPlan(const ReadView& view, const Context& context, const wire::O
         const std::uint64_t actual = period_begin(calendar, period_at(calendar, recorded)).value;
         lag_ms_ = std::min(actual - std::min(actual, first.until), lag_max);
     }
-    // The dates since the delivered edition leave no gap, unless they are so many that they make an archive. An order of
-    // earlier rules ends by the time of upload, so its renewal needs them too.
+    // The order also includes the dates between its delivered edition and its span. Of a long gap,
+    // it includes only the first term and the last `lag_max`. Renewing an order of earlier rules
+    // needs these dates too, because that order went by the time of upload.
     if (place->renews().empty() || !follows_dates(view, place->renews())) {
         archive_ = {first.until + (account_->until_ms() - account_->from_ms()),
                     dates_.from - std::min(dates_.from, lag_max)};

@@ -1,7 +1,14 @@
-// Dates decide what a plan includes: the edition that was newest at the order, and those dated in its periods or its history
-// and recorded by a deadline. When an office lets an edition out does not matter. Pure.
+// Decides which editions an order includes, from rules version 6 on. It includes the edition that
+// was newest when it was placed. It also includes those whose dates lie in the subscribed periods
+// or the purchased history, if the seller records them by a deadline. The time at which an office
+// approves an edition does not matter. Pure.
 //
-// Both access (included_editions.h) and money (deposits/owed_periods.h) ask here, so they cannot disagree.
+// Both access (included_editions.h) and payment (deposits/owed_periods.h) use this class, so they
+// cannot disagree.
+//
+// Example: a subscription to a daily series runs from noon on 1 March to noon on 31 March. The
+// edition dated 20 March is included if it is recorded before noon on 7 April, even if an office
+// approves it later.
 #pragma once
 
 #include <cstdint>
@@ -17,13 +24,15 @@ namespace sanquan::contracts {
 
 class DatedPlan {
   public:
-    // The order follows_dates. Its periods count only once it is settled.
+    // follows_dates must hold for the order. Its periods count only once it is settled.
     DatedPlan(const ReadView& view, const Context& context, const wire::OrderRecord& order);
 
-    // Whatever the edition's status is. A correction comes with its original.
+    // Whether the order includes the edition, even one that is waiting or stopped. A correction is
+    // included with its original.
     [[nodiscard]] bool includes(const ReadView& view, const wire::EditionRecord& edition) const;
 
-    // An edition of that date must be recorded before then: a week after the span, or when its period is due if that is later.
+    // Returns the deadline for recording an edition of that date. It is a week after the
+    // subscription's span, or when the edition's period is due if that is later.
     [[nodiscard]] std::uint64_t plain_deadline(const ReadView& view, TimeMs dated) const;
     // The same with the time that stops have added; kUntilDecided during a stop without an end.
     [[nodiscard]] std::uint64_t deadline(const ReadView& view, TimeMs dated) const;
@@ -35,7 +44,8 @@ class DatedPlan {
     std::uint64_t history_ms_;
     std::uint32_t delivered_ = 0;  // its original
     std::uint64_t lag_ms_ = 0;     // by which the seller's recordings follow their periods
-    // What was out at the order and is dated before this belongs to the history, even in the first period.
+    // An edition that was published before the order and is dated before this moment counts as
+    // history, even if it lies in the first period.
     std::uint64_t new_from_ms_ = 0;
     Span dates_;
     Span archive_;  // is left out of them

@@ -1,5 +1,7 @@
-// The two halves of a delivery. `deliver` takes both at once. On a sealed order, the buyer's confirmation takes the first, and the
-// seller's key the second. Only the first can be refused, because a key that was sent cannot be taken back. Pure.
+// The two steps of a delivery: handing over the content, and starting the buyer's time to accept
+// it. Deliver takes both at once. In a sealed (encrypted) order, ConfirmCopy takes the first and
+// ReleaseKey the second. Only the first step can be refused, because a key that was sent cannot be
+// taken back. Pure.
 #pragma once
 
 #include "contracts/core/contract.h"
@@ -11,7 +13,8 @@ namespace sanquan::contracts {
 Verdict check_handover(const ReadView& view, const Context& context, const wire::OrderRecord& order,
                        const Bytes& content);
 
-// Notes the content in `order`, which the doors take for the delivery, and reserves the licence. The caller stores the order.
+// Records the content in `order`, and reserves the licence. The postconditions treat this as the
+// delivery. The caller stores the order.
 void hand_over(Overlay& overlay, const Context& context, wire::OrderRecord& order,
                const Bytes& content);
 

@@ -97,7 +97,7 @@ IncludedEditions IncludedEditions::all(TimeMs since) {
     return included;
 }
 
-// An edition whose price went back does not open afterwards.
+// The buyer cannot download an edition whose price was refunded.
 bool IncludedEditions::DatedPurchase::keeps(const ReadView& view,
                                             const wire::EditionRecord& edition) const {
     return plan.includes(view, edition) &&
@@ -140,7 +140,7 @@ void IncludedEditions::add_order(const ReadView& view, const Context& now,
         return;
     }
     const Span span = span_of_subscription(view, order);
-    // What was returned because a stop kept it away does not open when that stop ends.
+    // Editions that were refunded because of a stop stay unavailable after the stop ends.
     const auto deposit = or_blank(find_deposit(view, order.id()));
     const bool has_returned = deposit->closed_ms() != 0 && !deposit->refunded().amount().empty() &&
                               has_span(view, order.id());

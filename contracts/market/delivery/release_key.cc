@@ -1,7 +1,7 @@
 // ReleaseKey 公布密钥: the seller publishes the key of the confirmed copy, which delivers the order.
 //
 // SECURITY: a refused release shows the key too. So only the deadline and the seller's own mistakes refuse it, and no freeze,
-// requirement, door or quota does. Those had their say at the confirmation, and a freeze still holds up the settlement.
+// requirement, postcondition or quota does. Those had their say at the confirmation, and a freeze still holds up the settlement.
 #include <utility>
 
 #include "contracts/core/checks.h"

@@ -24,7 +24,8 @@
 namespace sanquan::contracts {
 namespace {
 
-// BOUND: the calendar knows the stops of the series' own editions. Only the latest ones are read for what else can bar them.
+// BOUND: the calendar already shows which editions an office has stopped. Only this many recent
+// ones are read to find other bars.
 constexpr std::size_t kRereadEditionsMax = 64;
 // BOUND: the periods that can have ended without being due.
 constexpr int kPeriodsInGraceMax = 128;
@@ -79,7 +80,8 @@ bool was_obtainable(const ReadView& view, const wire::OrderRecord& order, std::u
            require_released(view, order.asset(), edition->content()).passed();
 }
 
-// An order passes over a file that is withdrawn or stopped at that moment, and only a history or an earlier term includes it.
+// Whether the order skipped this earlier edition, for instance because it was withdrawn or stopped
+// at the time. Only a purchased history or a renewed order includes such an edition.
 bool was_passed_over(const ReadView& view, const wire::OrderRecord& order, std::uint32_t number) {
     const auto original_of_number = [&](std::uint32_t one) {
         return find_edition(view, order.asset(), one)->original();
@@ -130,7 +132,8 @@ std::uint64_t obtainable_since(const ReadView& view, const Context& context,
     return kUntilDecided;
 }
 
-// When the editions appear that no earlier order of the holding pays for.
+// Returns the time in which new editions are paid for by this order, and not by the one that it
+// renews.
 Span time_of_new_editions(const ReadView& view, const Context& context,
                           const wire::OrderRecord& order, const wire::OrderAccountRecord& account) {
     const std::string renews = holding_record(view, order.id())->renews();
@@ -201,7 +204,8 @@ bool adds_to_series(const ReadView& view, const wire::EditionRecord& edition) {
                                            original_of(view, edition).published_ms() == 0);
 }
 
-// Without periods, an edition stands for the time until the next one appears, so its stop stops that time.
+// In an irregular series, an edition earns the time until the next one appears. Its stops count
+// only within that time.
 void add_stops_of_newest(const ReadView& view, const std::string& code, std::uint64_t since,
                          Spans& stops) {
     const std::uint32_t count = edition_count(view, code);
@@ -275,7 +279,8 @@ PeriodTally tally_by_weeks(const ReadView& view, const Context& context,
     PeriodTally tally{.is_over = or_blank(find_deposit(view, order.id()))->closed_ms() != 0};
     for (const auto& [number, period] : owed_periods(view, context, order)) {
         const Span dates = dates_of_period(account->calendar(), number);
-        // A delivered edition from before the owed periods counts as one, or that of a dead series would be free.
+        // A delivered edition that is older than the owed periods earns like one of them. Otherwise
+        // the last edition of an abandoned series would be free.
         const bool is_extra = dates.until <= paid.from && !account->repeats_edition();
         const std::uint64_t ms = is_extra ? dates.until - dates.from : common_ms(dates, paid);
         // SECURITY: no period earns before its turn, or a seller could fill them all and then sell the series.

@@ -1,15 +1,24 @@
-// One account: a subscriber pays for what it could obtain. Pure.
+// Computes how much of a subscription's price the seller has earned. A subscriber pays only for the
+// editions that it could download. Pure.
 //
-//  1. An order is owed one term of promised periods (orders/fixed_terms.h).
-//  2. Each of them earns its part of the price when an edition of it has had its week (owed_periods.h). An irregular series
-//     earns by the time that was not stopped.
-//  3. What is earned is released month by month, and is then beyond complaint. The rest goes back after the last week.
-//  4. Refunds and rulings count towards what goes back.
+//  1. The order buys the periods that the series promises for one term (orders/fixed_terms.h). The
+//     price is divided among them by their length, so February costs less than March.
+//  2. A period earns its part once the buyer has had a week to inspect an edition of it
+//     (owed_periods.h). An irregular series has no periods, and earns by the time during which it
+//     was not stopped.
+//  3. Earnings are released month by month, and the buyer can then no longer complain about them.
+//     The unearned rest returns to the buyer after the last inspection week.
+//  4. Earlier refunds, whether voluntary or ruled, are deducted from that rest.
 //
-// An order of rules version 5 has no weeks. Its periods earn as soon as they appear in its span, and it ends with its licence.
+// Example: a subscription costs 120 fen for three equal periods, and the second gets no edition.
+// The seller and the other payees earn 80 fen, and 40 return to the buyer without a complaint. The
+// earned total is rounded down, so a price of 100 would earn 66 and return 34.
 //
-// This file reckons, account_payouts.h moves the money, and delivery/included_editions.h answers for access.
-// Every function needs a settled order with a span.
+// An order of rules version 5 has no inspection weeks. A period earns as soon as its edition
+// appears in the order's span, and the account ends with the licence.
+//
+// account_payouts.h moves the money, and delivery/included_editions.h decides access. Every order
+// that is passed here must be settled and have a span.
 #pragma once
 
 #include <cstdint>
@@ -22,10 +31,10 @@
 
 namespace sanquan::contracts {
 
-// Rounded down, and at most the whole amount.
+// Returns amount * part / whole, rounded down and at most `amount`.
 Amount fraction_of(Amount amount, std::uint64_t part, std::uint64_t whole);
 
-// What `amount` has more than `other`; zero if it has less.
+// Returns amount - other, or zero if `other` is larger.
 inline Amount excess_of(Amount amount, Amount other) {
     return amount.minus(other).value_or(Amount());
 }
@@ -33,7 +42,8 @@ inline Amount excess_of(Amount amount, Amount other) {
 // The dates of the owed periods, of which the first and the last may be owed only in part. Empty without a calendar.
 Span owed_dates(const wire::OrderAccountRecord& account);
 
-// Until when an owed period can still be made up: the span's end, with the time that the licence has gained.
+// Returns until when a late edition can still fill an owed period: the span's end plus the
+// licence's extension.
 TimeMs late_editions_end(const ReadView& view, const Context& context,
                          const wire::OrderRecord& order);
 
@@ -53,16 +63,19 @@ struct Reckoning {
 Reckoning reckon(const ReadView& view, const Context& context, const wire::OrderRecord& order,
                  TimeMs before = TimeMs{kUntilDecided});
 
-// The price of the editions that have had their week by that moment. The order follows_dates, here and in weeks_end.
+// Returns the price of the editions whose inspection weeks have ended by `moment`. follows_dates
+// must hold for the order, here and in weeks_end.
 Amount seen_price(const ReadView& view, const Context& context, const wire::OrderRecord& order,
                   TimeMs moment);
 
 // When nothing more can earn; kUntilDecided while an edition waits for an office.
 TimeMs weeks_end(const ReadView& view, const Context& context, const wire::OrderRecord& order);
 
-// For an order of rules version 5.
-// SECURITY: the seller of a dead series could fill every period with junk, and draw the money before the buyer has looked.
-// So this is a quarter of a month if, in that time before `moment`, periods were earned at more than twice the usual pace. Else 0.
+// Returns how long the release of money waits, for an order of rules version 5. That is a quarter
+// of a month if, in that time before `moment`, periods earned at more than twice the usual pace.
+// Otherwise it is 0.
+// SECURITY: the seller of an abandoned series could otherwise fill every period with junk, and draw
+// the money before the buyer has looked.
 std::uint64_t time_to_look_ms(const ReadView& view, const Context& context,
                               const wire::OrderRecord& order, TimeMs moment);
 

@@ -22,7 +22,8 @@
 namespace sanquan::contracts {
 namespace {
 
-// What is earned, but at most the price of the full steps of the span that have passed at `moment`, less the rulings.
+// Returns the total that may be released by `moment`. That is what was earned, capped at the price
+// of the completed steps of `step_ms` less what rulings have refunded.
 Amount released_by(const ReadView& view, const Context& context, const wire::OrderRecord& order,
                    TimeMs moment, std::uint64_t step_ms) {
     const auto account = find_account(view, order.id());
@@ -43,7 +44,8 @@ Amount released_by(const ReadView& view, const Context& context, const wire::Ord
                       released, passed);
 }
 
-// A complaint fixes the sum. Otherwise editions that pause for the buyer would earn the disputed months.
+// Nothing more is released during a complaint. Otherwise editions that the buyer cannot download
+// meanwhile would earn the disputed months.
 Amount released_now(const ReadView& view, const Context& context, const wire::OrderRecord& order) {
     if (deposit_status(view, order.id()) == wire::DEPOSIT_DISPUTED) {
         return amount_of(find_account(view, order.id())->released());
@@ -104,7 +106,8 @@ void return_up_to(Overlay& overlay, const wire::OrderRecord& order, wire::Deposi
                         std::min(excess_of(total, had), rest_of_deposit(deposit)), facts);
 }
 
-// Whoever refunded what the deposit would have returned gets that back, so that nobody loses by having been generous.
+// Adds up to `sum` to the dues of those who refunded the buyer voluntarily, because the deposit
+// would have returned that money anyway.
 void add_repayments(const ReadView& view, const wire::OrderRecord& order, Amount sum, Parts& dues) {
     const auto refund = or_blank(peek<tables::Refund>(view, order.id()));
     for (const bool is_seller : {false, true}) {

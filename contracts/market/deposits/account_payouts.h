@@ -1,4 +1,9 @@
-// Moves a deposit as its account says (account.h). Only escrow.cc calls this, for a running deposit. Pure.
+// Pays out and refunds a subscription's deposit, by the earnings that account.h computes. Only
+// escrow.cc calls this, for an open or disputed deposit. Pure.
+//
+// Example: three months cost 120 fen. The first month's 40 have been released when the buyer
+// complains, so 80 are in dispute. A ruling for 25% returns 20, and the subscription continues. The
+// payees can now get at most 100 in all.
 #pragma once
 
 #include <cstdint>
@@ -11,11 +16,12 @@
 
 namespace sanquan::contracts {
 
-// What the payees lack of the full months that were earned.
+// Returns what the payees have earned in completed months and have not yet been paid.
 Amount releasable_months(const ReadView& view, const Context& context,
                          const wire::OrderRecord& order);
 
-// Puts those months beyond complaint, and returns the part of the price that is still undecided.
+// Marks those months as released, so that no complaint covers them. Returns the part of the price
+// that is neither released nor awarded to the buyer.
 Amount fix_released_months(Overlay& overlay, const Context& context,
                            const wire::OrderRecord& order);
 
@@ -23,16 +29,20 @@ Amount fix_released_months(Overlay& overlay, const Context& context,
 void pay_released_months(Overlay& overlay, const Context& context, const wire::OrderRecord& order,
                          wire::DepositRecord& deposit, std::vector<Fact>& facts);
 
-// Carries out a ruling on the undecided part. Unless that is all of it, the subscription runs on.
+// Refunds `basis_points` of that part, rounded down. The subscription continues unless all of it is
+// refunded.
 void award_from_account(Overlay& overlay, const Context& context, const wire::OrderRecord& order,
                         wire::DepositRecord& deposit, std::uint32_t basis_points,
                         std::vector<Fact>& facts);
 
-// Pays what was earned until the licence was `lost`, if it was, and returns the rest. False if nothing was earned.
+// Pays what was earned until `lost`, and refunds the rest. `lost` is kUntilDecided if the licence
+// ran its full term. Returns false if nothing was earned.
 bool close_account(Overlay& overlay, const Context& context, const wire::OrderRecord& order,
                    wire::DepositRecord& deposit, TimeMs lost, std::vector<Fact>& facts);
 
-// For a deposit of calls: repays as much of `due` as the payees have refunded from their balances, and returns that sum.
+// `due` is what a deposit for calls is about to return to the buyer. As far as the payees have
+// already refunded that from their own balances, this pays them instead. Returns the sum that it
+// paid.
 Amount repay_prepaid(Overlay& overlay, const wire::OrderRecord& order, wire::DepositRecord& deposit,
                      Amount due, std::vector<Fact>& facts);
 

@@ -1,4 +1,10 @@
-// How money leaves a deposit for the order's payees. escrow.h says when. Pure.
+// Pays an order's payees from its deposit. escrow.h decides when, and how much. Pure.
+//
+// Each payment splits the total drawn so far, and deducts what each payee has already received.
+// Many small claims therefore pay what one large claim would.
+//
+// Example: the owner's share is 25%, and two claims draw 10 fen each. The first pays the owner 3
+// (2.5 rounded up) and the seller 7. The owner's part of 20 is 5, so the second pays them 2 and 8.
 #pragma once
 
 #include <string>
@@ -16,7 +22,7 @@ namespace sanquan::contracts {
 void store_deposit(Overlay& overlay, const std::string& order, wire::DepositRecord& deposit,
                    TimeMs now);
 
-// Each payee gets what it lacks of its part of all that was drawn, so that many small claims pay what one large one would.
+// Draws `amount` from the deposit, and divides it as described above.
 void pay_from_deposit(Overlay& overlay, const Context& context, const wire::OrderRecord& order,
                       wire::DepositRecord& deposit, Amount amount, std::vector<Fact>& facts);
 
@@ -30,8 +36,8 @@ void pay_ahead(Overlay& overlay, const Context& context, const wire::OrderRecord
                wire::DepositRecord& deposit, const std::string& payee, Amount amount,
                std::vector<Fact>& facts);
 
-// Pays out what a ruling would have returned if the buyer had not been refunded already. Whoever bore that refund is paid
-// first, because a seller would otherwise lose by having been generous.
+// Pays out `amount`, which a ruling would have returned if the buyer had not been refunded already.
+// Those who paid that refund come first, so that a voluntary refund never leaves them worse off.
 void repay_refunds(Overlay& overlay, const Context& context, const wire::OrderRecord& order,
                    wire::DepositRecord& deposit, Amount amount, std::vector<Fact>& facts);
 

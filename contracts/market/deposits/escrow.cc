@@ -42,7 +42,8 @@ Shared<wire::GrantRecord> licence_of_deposit(const ReadView& view, const wire::O
     return peek_existing<tables::Grant>(view, order.usage_grant());
 }
 
-// A renewal is usable at once, so calls of this order's term may have been made under it. One without a deposit counts none.
+// Whether the buyer made calls under a renewal during this order's term. A renewal without a
+// deposit does not record its calls, so it counts as used once it is settled.
 bool was_called_under_renewal(const ReadView& view, const wire::OrderRecord& order) {
     const std::uint64_t ends = licence_of_deposit(view, order)->valid_until_ms();
     return std::ranges::any_of(later_renewals(view, order.id()), [&](const std::string& id) {
@@ -101,8 +102,9 @@ bool has_open_meters(const ReadView& view, const wire::OrderRecord& order) {
                                    std::ranges::any_of(later_renewals(view, order.id()), has_one));
 }
 
-// Without the exclusive case, a rival could shut everybody else out for a whole term at no cost. Without the last, a buyer
-// could make all its calls under a renewal, and have the first term back.
+// Whether the buyer got anything for the deposit. An exclusive licence counts, or a rival could
+// shut everybody out for a term at no cost. Calls under a renewal count, or a buyer could make all
+// its calls there and have the first term refunded.
 bool has_served(const ReadView& view, const wire::OrderRecord& order,
                 const wire::DepositRecord& deposit) {
     if (deposit.claimed() != 0 || licence_of_deposit(view, order)->exclusive() ||
@@ -180,8 +182,9 @@ void end_refunded_licence(Overlay& overlay, const Context& context,
     move_renewals_forward(overlay, context, order);
 }
 
-// The editions that paused are paid for, so a licence that ran out during the complaint opens once more.
-// If a stop still keeps them away, the pause joins that stop, so that they earn only when it ends.
+// The buyer pays for the editions that appeared during its complaint, so a licence that expired
+// meanwhile reopens for their download. If a stop still blocks them, the complaint's time is added
+// to that stop, so that they earn only when it ends.
 void reopen_for_paused_editions(Overlay& overlay, const Context& context,
                                 const wire::OrderRecord& order) {
     constexpr std::uint64_t kLastDownloadsMs = 3ULL * 86'400'000;
@@ -263,7 +266,8 @@ std::uint64_t priced_calls_end(const ReadView& view, const Context& context,
     return revocation && revocation->by() != order.buyer() ? revocation->final_ms() : kUntilDecided;
 }
 
-// The end of an account that follows_dates, whose licence `ends` then.
+// Returns when the account closes: at the licence's end (`ends`) or after the last inspection week,
+// whichever is later.
 TimeMs after_last_week(const ReadView& view, const Context& context, const wire::OrderRecord& order,
                        TimeMs ends) {
     const TimeMs end = std::max(ends, weeks_end(view, context, order));

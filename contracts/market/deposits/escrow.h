@@ -1,14 +1,24 @@
-// One escrow: money reaches a seller only for what the buyer could inspect. Pure.
+// Decides when an order's price leaves escrow. A seller is paid only for what the buyer could
+// inspect. Pure.
 //
 //  1. The price of every order waits in escrow, whether it buys a licence, calls or an asset.
-//  2. A file can be inspected at its delivery. Its price is paid out when the buyer accepts, or has let its time to complain pass.
-//  3. Calls can be inspected only one by one, so their price stays in escrow as a deposit. Claims draw it down: a package by
-//     its calls, and a flat rate or an entry fee by time.
-//     A subscription's price is such a deposit too. Its account says what is earned and what goes back (account.h).
-//  4. The buyer can complain about the rest of a deposit until the licence's term ends. Calls and new editions pause meanwhile.
-//  5. Without a complaint the rest then goes to the seller and the other payees, unless no call was ever claimed.
-//     It also goes back if the licence is revoked, or an office ends the asset, before the term is over.
-//     An exclusive licence serves its holder even without a call.
+//  2. A file can be inspected at its delivery. Its price is paid out when the buyer accepts it, or
+//     when the time to complain has passed.
+//  3. The price of calls stays in escrow after the settlement, as a "deposit". The seller's claims
+//     draw on it: by the number of calls for a package, and by elapsed time for a flat rate or an
+//     entry fee. A subscription's price is a deposit too, and account.h says what it earns and
+//     returns.
+//  4. The buyer can complain about the rest of a deposit until deposit_complaints_end. Calls and
+//     new editions pause during the complaint.
+//  5. Without a complaint, the rest of a deposit for calls then goes to the seller and the other
+//     payees. It returns to the buyer if no call was ever claimed, unless the licence was
+//     exclusive.
+//  6. The unearned rest also returns if the licence is revoked, or an office ends the asset, before
+//     the term is over.
+//
+// Example: a package of 300 calls costs 1,000 fen. A claim for 100 calls draws 333 fen, rounded
+// down. The buyer can complain about the other 667. If it does not, the payees get them after the
+// term, even if it made no more calls.
 //
 // arbiters.h says who decides a complaint, and price_hold.h how an objection holds a price.
 #pragma once
@@ -48,7 +58,7 @@ Amount missed_price(const ReadView& view, const Context& context, const wire::Or
 // What the payee will still get from the order's deposit if all goes well; zero without one.
 Amount part_in_deposit(const ReadView& view, const Context& context, const wire::OrderRecord& order,
                        const std::string& payee);
-// Pays it that much of this part early, for a refund that it makes.
+// Pays the payee `amount` of that part early, so that it can make a refund.
 void advance_from_deposit(Overlay& overlay, const Context& context, const wire::OrderRecord& order,
                           const std::string& payee, Amount amount, std::vector<Fact>& facts);
 
@@ -56,16 +66,19 @@ void advance_from_deposit(Overlay& overlay, const Context& context, const wire::
 TimeMs deposit_term_end(const ReadView& view, const Context& context,
                         const wire::OrderRecord& order);
 
-// The last moment to complain about the deposit: that end or that of a subscription's last week (weeks.h).
-// It reaches a working day from rules version 5 on.
+// Returns the last moment to complain about the deposit. That is the licence's end, or the end of a
+// subscription's last inspection week if that is later (weeks.h). From rules version 5 on, it is
+// extended to a working day.
 TimeMs deposit_complaints_end(const ReadView& view, const Context& context,
                               const wire::OrderRecord& order);
 
-// An old delivered edition counts as a period, so the whole price can be released while an owed edition is still to come.
-// That edition keeps its week of downloads. The order follows_dates.
+// Whether the whole price of the order `id` has been released. follows_dates must hold for it. An
+// owed edition may still be to come, because an old edition that was delivered with the order earns
+// like a period. The buyer still gets its week to download the owed one.
 bool is_earned_in_full(const ReadView& view, const std::string& id);
 
-// A subscriber can download for as long as it can complain. 0 unless the licence of the order `id` has expired, and that time runs.
+// Returns until when the subscriber of the order `id` can download after its licence has expired,
+// which is for as long as it can complain. Returns 0 outside that time.
 std::uint64_t late_downloads_end(const ReadView& view, const Context& context,
                                  const std::string& id);
 
@@ -90,8 +103,8 @@ TimeMs disputed_claims_end(const ReadView& view, const Context& context,
 // Pauses the calls for a complaint, and returns the sum that it concerns.
 Amount dispute_deposit(Overlay& overlay, const Context& context, const wire::OrderRecord& order);
 
-// Returns that part of the rest to the buyer; all of it ends the licence. What remains runs on after a complaint, and is paid
-// out after the term.
+// Refunds `refund_basis_points` of what is left in the deposit. A full refund ends the licence.
+// After a complaint, the remainder stays in the deposit. After the term, it is paid out.
 Outcome settle_deposit(Overlay& overlay, const Context& context, const wire::OrderRecord& order,
                        std::uint32_t refund_basis_points);
 

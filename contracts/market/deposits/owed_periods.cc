@@ -18,7 +18,8 @@
 namespace sanquan::contracts {
 namespace {
 
-// BOUND: a year of days. For earlier periods the calendar's entry speaks, unless it is doubtful.
+// BOUND: over a year of daily editions. Earlier periods are judged by their calendar entries alone,
+// unless those are marked as doubtful.
 constexpr std::uint32_t kExaminedEditionsMax = 400;
 // BOUND: the corrections of the delivered edition, besides its latest one.
 constexpr int kExaminedCorrectionsMax = 16;
@@ -49,7 +50,8 @@ struct EditionJudge {
             week = weeks.of(view, *edition);
         } else if (const auto series = series_of(view, order.asset());
                    std::ranges::count(series->waiting(), number) != 0) {
-            // Under a bar without an end, an approval would open nothing, and may never come.
+            // During a bar without an end, the deposit does not wait for the office. Its approval
+            // would allow no download, and may never come.
             const Week approved = weeks.from(context.time.value);
             week.awaited_ms =
                 approved.ends_ms == kUntilDecided ? approved.awaited_ms : kUntilDecided;

@@ -16,7 +16,8 @@
 namespace sanquan::contracts {
 namespace {
 
-// SECURITY: a seller could call most of its price a friend's service fee, and leave its heir to deliver for nothing.
+// SECURITY: caps the service fees that new owners inherit. A seller could otherwise route most of
+// the price to a friend as a fee, and leave them to deliver for nothing.
 constexpr std::uint32_t kInheritedServiceFeesMax = 1'000;
 
 // The owners take the seller's place, and pay the listing's tax and fees to everybody else.

@@ -1,5 +1,11 @@
-// Whoever delivers a period earns it. The handovers of a series cut a subscription's price into tenures, and each tenure
-// has a split of its own. So nobody gains by drawing the money before or after a sale. Pure.
+// Divides a subscription's price when the series is sold during its term. A "tenure" is the time
+// between two changes of control, and each has its own split. A period's price belongs to the
+// tenure in which it was delivered, so nobody gains by drawing the money before or after a sale.
+// Pure.
+//
+// Example: three equal periods cost 120 fen, of which the operator gets 75% and the owner 25%. The
+// owner sells the series after the first edition, and the operator stays. The former owner gets 10
+// fen, the new owner 20 and the operator 90.
 #pragma once
 
 #include "contracts/core/contract.h"

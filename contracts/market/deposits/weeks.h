@@ -1,7 +1,14 @@
-// An edition's money leaves escrow after a week in which the buyer could download it and complain. Pure.
+// Computes an edition's inspection week, in which a subscriber can download it and complain. The
+// edition's price stays in escrow at least until that week ends. The parameter subscription.week_ms
+// sets its length. Pure.
 //
-// The week begins when the edition is out and the order is settled. The licence's expiry does not shorten it. Whatever stops the
-// licence (rights/clock.h) or the edition's bytes pauses it, and so does the mark "undeliverable" while no owner serves instead.
+// The week begins once the edition is published and the order is settled. The licence's expiry does
+// not shorten it. A "bar" pauses it: a stop of the licence (rights/clock.h), a stop of the
+// edition's content, or a server that is withdrawn or marked "undeliverable" while no owner serves
+// instead.
+//
+// Example: an edition appears on day 1, so its week would end on day 8. The asset is frozen from
+// day 3 to day 5, so the week ends on day 10.
 #pragma once
 
 #include <cstdint>
@@ -17,7 +24,8 @@ namespace sanquan::contracts {
 
 struct Week {
     std::uint64_t ends_ms = kUntilDecided;  // as far as the ledger can foresee
-    // Until when the account waits for it. A bar without an end has one week to be lifted.
+    // The deposit stays open for this edition until then. If a bar has no end, the deposit waits
+    // one week from its start for it to be lifted.
     std::uint64_t awaited_ms = 0;
 };
 
@@ -26,9 +34,10 @@ class Weeks {
     // The order is a settled subscription that follows_dates.
     Weeks(const ReadView& view, const Context& context, const wire::OrderRecord& order);
 
-    // The edition has appeared.
+    // Returns the week of an edition, which must have been published.
     [[nodiscard]] Week of(const ReadView& view, const wire::EditionRecord& edition) const;
-    // For an edition that appeared then, and has these stops of its own.
+    // Returns the week of an edition that was published at `appeared_ms`, and whose content has
+    // these bars.
     [[nodiscard]] Week from(std::uint64_t appeared_ms, Spans bars = {}) const;
 
     // Whether the deposit closed before the edition appeared, or while a bar held up its week.

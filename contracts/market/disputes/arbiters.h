@@ -1,11 +1,17 @@
-// Who decides a complaint: nobody alone and for good against a party's will, and never silence. Pure.
+// Says who may decide a buyer's complaint. Either side can insist on a decision that it can appeal,
+// and need never lose because an arbiter stays silent. Pure.
 //
-//  1. The order's exchange is the arbiter. Either side can refer the complaint to the stand-ins, which are the informatisation
-//     authority and the members of the leading group. They decide from the start if the exchange has hosted the order.
-//  2. A deadline decides only against a side that has not referred the complaint.
-//  3. Where the network requires panels, an arbiter decides only a small complaint alone. Elsewhere it decides any.
-//  4. A stand-in's decision waits for an appeal. So does the exchange's, if panels are required or a side has referred.
-//  5. Another office hears the appeal. It seats a panel, or decides alone if a small complaint was decided alone.
+//  1. The order's exchange is the arbiter. Either side can refer the complaint to the "stand-ins":
+//     the informatisation authority and the members of the leading group. They decide from the
+//     start if the exchange has hosted the order.
+//  2. If nobody decides by the deadline, the seller loses, or the buyer in a sealed order. That
+//     side removes the deadline by referring the complaint.
+//  3. If the network requires panels, an arbiter may decide alone only about a small sum. Otherwise
+//     it may decide any complaint alone.
+//  4. A stand-in's decision takes effect only after the time for an appeal. So does the exchange's,
+//     if panels are required or a side has referred the complaint.
+//  5. A different office hears the appeal. It convenes a panel, but may decide alone about a small
+//     sum that no panel has heard.
 #pragma once
 
 #include <string>

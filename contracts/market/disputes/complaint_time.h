@@ -6,8 +6,9 @@
 
 namespace sanquan::contracts {
 
-// The order's acceptance deadline, or the end of the least time after its delivery if that is later.
-// For the rest of a deposit, the end of the licence's term.
+// Returns the order's acceptance deadline, extended if that left less than the minimum time to
+// complain after the delivery. For a running deposit it returns deposit_complaints_end
+// (deposits/escrow.h), which can be later than the licence's end.
 TimeMs complaint_deadline(const ReadView& view, const Context& context,
                           const wire::OrderRecord& order);
 

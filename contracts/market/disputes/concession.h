@@ -1,7 +1,11 @@
-// A seller agrees with a complaint by sending the decision to refund. No office takes part. Pure.
+// Lets a seller accept a complaint and refund the buyer, without an arbiter. Pure.
 //
-// Another owner gives up its part only by signing. Otherwise the seller pays it that part from its own balance.
-// Fees and tax go back with the price, as after a ruling.
+// The seller cannot give away other people's income. It pays each owner or operator who has not
+// signed what that party loses, from its own balance. Fees and tax return to the buyer with the
+// price, as after a ruling.
+//
+// Example: a price of 1,000 fen would pay 60 in tax, 250 to the owner and 690 to the seller. If the
+// seller concedes alone, the buyer gets the 1,000 from escrow, and the seller pays the owner 250.
 #pragma once
 
 #include "contracts/core/contract.h"
@@ -19,7 +23,7 @@ struct Concession {
     PayoutParts kept;  // what the sender pays to each who has not signed
 };
 
-// The order is disputed.
+// Computes what a concession would move, without changing the state. The order must be disputed.
 Concession foresee_concession(const ReadView& view, const Context& context,
                               const wire::OrderRecord& order);
 

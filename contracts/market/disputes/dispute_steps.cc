@@ -104,7 +104,8 @@ Verdict hear_appeal(const Hearing& hearing, wire::DisputeRecord& dispute) {
             {fact("sender", context.sender), fact("refund_basis_points", std::uint64_t{0})},
             {fact("signers", "buyer, seller")});
     }
-    // The parties chose the exchange, but no stand-in. Otherwise one office and the others' silence would decide for good.
+    // The parties chose the exchange, but not a stand-in, so an appeal against a stand-in never
+    // lapses. Otherwise one office's decision would become final if the others stayed silent.
     const bool must_be_heard = context.has(Change::kStandInAppealsNeverLapse) &&
                                (dispute.panel().convened_by() != dispute.exchange() ||
                                 is_referred(hearing.view, hearing.order));

@@ -1,5 +1,8 @@
 // Where the dispute 争议 about an order stands, and what its panels have ruled. Rulings and their finality are worked out
 // when somebody asks. SettleOrder, CancelOrder and SettleDeposit carry a final ruling out. Pure.
+//
+// Example: the three members of a panel propose refunds of 0%, 40% and 100%. Two of them support at
+// least 40%, so the ruling is 40%.
 #pragma once
 
 #include <cstdint>

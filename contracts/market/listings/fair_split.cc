@@ -16,7 +16,8 @@
 namespace sanquan::contracts {
 namespace {
 
-// The seller must see what it will get, so the ledger mends only a rounding: one basis point for each stake.
+// The written split must show the seller what it will get. So the ledger corrects only rounding, by
+// one basis point for each royalty source, and refuses a larger gap.
 Verdict require_minorities_paid(const Shares& written, const wire::Split& fair,
                                 std::size_t stakes) {
     for (const wire::SplitShare& share : fair.shares()) {

@@ -1,4 +1,10 @@
-// The seller writes a listing's split, and these rules hold it to what the owners granted. Pure.
+// Checks and stores a listing's split, which says who gets how much of its price. The seller writes
+// the split, so it must be checked against the royalties and minimum prices in the owners' grants.
+// Pure.
+//
+// Example: an owner of 33.33% has granted an outside operator the asset at a rate of 60%, so it is
+// due 1,999.8 basis points. A split that gives it 1,998 is refused. One that gives it 1,999 passes,
+// and is stored with 2,000 at the seller's expense.
 #pragma once
 
 #include <string>

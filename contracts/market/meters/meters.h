@@ -1,4 +1,8 @@
 // What the three operations on a meter share: its record, its escrow and the uses that it sets aside. Pure.
+//
+// Example: 1,000 calls cost 25 fen, so a meter for 2,000 calls holds a deposit of 50. The seller
+// claims 100 calls, whose 2.5 fen are rounded up to 3. Closing the meter then returns 47 to the
+// buyer.
 #pragma once
 
 #include <cstdint>

@@ -1,5 +1,9 @@
-// A fee per use is paid for the first download too. An order may add that fee to its price, so that the fee waits in
-// escrow while the buyer inspects the data. It buys only that download, so it makes no licence a paid one. Pure.
+// Lets an order prepay its first download, when the listing charges a fee for each use. The fee
+// then waits in escrow while the buyer inspects the data. It buys only that download, so it does
+// not make a free licence a paid one (rights/paid.h). Pure.
+//
+// Example: a listing costs 100 fen, and 500 for each use. An order for 600 fen pays for the licence
+// and the first download.
 #pragma once
 
 #include "contracts/core/contract.h"
@@ -14,8 +18,8 @@ bool fee_exceeds_price(const wire::CreateListing& terms, const wire::Money& pric
 bool adds_first_fee(const Context& context, const wire::CreateListing& terms,
                     const wire::Money& agreed, const wire::Money& offered);
 
-// A listing without a price may have no split, so an order that pays only the fee gets its own. Both ignore other orders.
-// The codes are those of check_earning().
+// A listing without a price may have no split. These two functions check and store one for an order
+// that pays only the fee, and ignore all other orders. The codes are those of check_earning().
 Verdict check_first_fee(const ReadView& view, const Context& context,
                         const wire::ListingRecord& listing, const wire::PlaceOrder& order);
 void split_first_fee(Overlay& overlay, const Context& context, const wire::ListingRecord& listing,

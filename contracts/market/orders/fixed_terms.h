@@ -1,6 +1,12 @@
-// What an order fixes when it is placed: its span, its calendar and the moment of its VAT. Pure.
+// Records the terms that must not change once an order is placed. They are its "span" (the time for
+// which a subscription brings editions), the series' calendar, and the moment whose VAT rate
+// applies. deposits/account.h computes earnings from them. Pure.
 //
-// Its rights and price need no copy, because a listing's terms never change. contracts/market/deposits/account.h reckons with all this.
+// The rights and the price need no copy, because a listing's terms never change.
+//
+// Example: a 30-day subscription to a daily series is ordered at noon on 1 March, when that day's
+// edition is the newest. Its span ends at noon on 31 March, and it is owed the periods from 1 to 30
+// March. A renewal's span begins where this one ends.
 #pragma once
 
 #include <string>

@@ -1,8 +1,13 @@
-// A customer's licences and packages for one asset are one holding. Pure.
+// Lists and renews a customer's licences. All its licences and packages for one asset are its
+// "holding". Pure.
 //
-// An order can renew the holding's latest licence, if it buys the same rights. The renewal is usable at once, and ends one
-// term after that licence, so both gain the time of a stop. It is refused if the seller's right ends sooner. An exclusive
-// renewal begins only when the running licence ends. If that has ended already, the order is an ordinary one.
+// An order can renew the holding's latest licence if it buys the same rights. The renewal is usable
+// at once, and ends one term after that licence. A stop therefore extends both. An exclusive
+// renewal begins only when the running licence ends. A renewal is refused if the seller's own right
+// would end before it. If the old licence has already ended, the order is an ordinary one.
+//
+// Example: a licence runs until day 30, and the customer renews it on day 20 for 30 days. The new
+// licence runs from day 20 to day 60, or from day 30 to day 60 if it is exclusive.
 #pragma once
 
 #include <cstdint>
@@ -22,7 +27,7 @@ struct HeldLicence {
     std::string order;  // empty, like the listing, for a licence that the owners gave directly
     std::string listing;
     std::uint64_t from_ms = 0;
-    // With the time that it has gained, but at most the moment of a revocation.
+    // The licence's end, including its extension by stops. A revocation cuts it short.
     std::uint64_t until_ms = 0;
     std::optional<std::uint64_t> uses_left;  // of a package or a counted licence
 };

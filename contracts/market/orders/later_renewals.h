@@ -1,4 +1,9 @@
-// The renewals that wait behind a running licence. They are usable at once, but have paid only for their own terms. Pure.
+// Handles renewals that were bought before their terms begin. They are usable at once (holding.h).
+// So if the running licence is refunded, they must end sooner, or the buyer would keep the refunded
+// time for free. Pure.
+//
+// Example: a licence runs until day 30, and its renewal until day 60. The first is refunded and
+// ends on day 10, so the renewal now ends on day 40.
 #pragma once
 
 #include <string>
@@ -12,11 +17,12 @@ namespace sanquan::contracts {
 // The orders that continue this one, the next first.
 std::vector<std::string> later_renewals(const ReadView& view, const std::string& order);
 
-// kNotRenewable if so many terms are paid ahead that the function above would miss a renewal of this order.
+// Refuses with kNotRenewable if as many terms are already paid ahead as later_renewals can return.
 Verdict require_room_to_renew(const ReadView& view, const Context& context,
                               const std::string& order);
 
-// The order's licence has ended early, so its renewals move forward by the time that it leaves unused.
+// Moves the renewals earlier by the time that the order's licence left unused. Exclusive renewals
+// do not move.
 void move_renewals_forward(Overlay& overlay, const Context& context,
                            const wire::OrderRecord& order);
 

@@ -54,7 +54,8 @@ void note_borne(wire::RefundRecord& record, const std::string& payer, Amount par
     entry.set_amount(Amount::decode(entry.amount())->plus(part)->encode());
 }
 
-// What was drawn ahead has already lowered the rest of a deposit for calls, so only the other part counts towards a return.
+// Records what a payer refunded from its own balance, so that a deposit for calls does not return
+// it again. Money drawn from the deposit for the refund has already left it, and is not counted.
 void note_prepaid(Overlay& overlay, const wire::OrderRecord& order, Amount sum) {
     auto account = load<wire::OrderAccountRecord>(overlay, keys::order_account(order.id()));
     if (account && account->until_ms() == 0 && is_running(deposit_status(overlay, order.id()))) {

@@ -21,7 +21,7 @@ TimeMs decision_deadline(const ReadView& view, const Context& context,
                          const wire::OrderRecord& order);
 
 // Refuses the settlement of a paid order while its buyer could not use the data: the codes of certified().
-// From rules version 3 on, it leaves objections to the door for payments (price_hold.h).
+// From rules version 3 on, it leaves objections to the postconditions on payments (price_hold.h).
 Verdict require_usable(const ReadView& view, const Context& context,
                        const wire::OrderRecord& order);
 

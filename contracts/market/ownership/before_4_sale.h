@@ -1,4 +1,7 @@
 // How rules versions 1 to 3 divide the price of a whole asset. Pure.
+//
+// Example: an asset without sources is sold for 100 fen, and both owners agree. They own 66.67% and
+// 33.33%, so they get 67 and 33 fen: the odd fen goes to the largest remainder.
 #pragma once
 
 #include "contracts/core/contract.h"

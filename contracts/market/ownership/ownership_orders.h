@@ -1,5 +1,6 @@
-// An order for a whole asset has the escrow, the delivery and the complaint of any order. It has no listing, and its
-// settlement passes the ownership instead of a licence. The door for ownership reserves the asset meanwhile. Pure.
+// Orders that buy a whole asset. They use the same escrow, delivery and complaints as other orders.
+// They have no listing, and their settlement transfers the ownership instead of granting a licence.
+// The postconditions on ownership keep the asset reserved while the order is open. Pure.
 #pragma once
 
 #include <set>
@@ -20,7 +21,8 @@ Bytes reserve_key(const wire::AssetRecord& asset);
 // The open order for the asset or for a twin of it, or null.
 Shared<wire::OrderRecord> reserving_order(const ReadView& view, const wire::AssetRecord& asset);
 
-// Changes if the signers of a sale pledge the asset to a product, or take away a source that they were to pledge.
+// Returns a value that changes if the sale's signers pledge the asset to a product, or take away a
+// source that they were to pledge (rights/pledges.h).
 Bytes state_of_pledges(const ReadView& view, const Context& context, const std::string& code,
                        const std::set<std::string>& signers);
 
@@ -33,8 +35,9 @@ Verdict may_pass_ownership(const ReadView& view, const Context& context,
 std::vector<Fact> pass_ownership(Overlay& overlay, const Context& context,
                                  const wire::OrderRecord& order);
 
-// Whether the sender is a party to a sale that the sellers have spoiled, or that should long have been settled. It may then
-// cancel the order, provided that the door for ownership finds that the asset cannot pass.
+// Whether the sender is a party to a sale whose settlement is overdue, or whose sellers have
+// changed its state_of_pledges. It may then cancel the order, provided that the postconditions find
+// that the asset cannot be transferred.
 bool is_overdue_sale(const ReadView& view, const Context& context, const wire::OrderRecord& order);
 
 }  // namespace sanquan::contracts

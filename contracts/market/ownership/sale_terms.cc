@@ -72,7 +72,7 @@ SaleTerms sale_terms(const ReadView& view, const Chain& chain, const std::string
     const Bytes state = keys::join({"sale", code, to_hex(content),
                                     std::to_string(revision ? revision->number() : 0),
                                     view.get(keys::grants(code)).value_or(Bytes())});
-    // Empty until the door for ownership has written, so a draft that was signed before the upgrade stays good.
+    // Empty until the postconditions on ownership have written, so a draft that was signed before the upgrade stays good.
     const Bytes sources = state_of_sources(view, code, asset, buyer);
     return {content, Bytes(hash(chain.content_hash(), {state + sources}).view())};
 }

@@ -1,5 +1,6 @@
-// What a seller of shares gives up besides them. The door for ownership enforces this, and the gateway shows it to those
-// who are about to sign. Pure.
+// Decides whether an owner that sells shares of an asset also loses its own grants on it, such as
+// the right to sell licences. The postconditions on ownership enforce this, and the gateway shows
+// it to those who are about to sign. Pure.
 #pragma once
 
 #include <cstdint>
@@ -17,8 +18,11 @@ struct SharesSold {
     std::uint32_t buyer_after = 0;
 };
 
-// A seller that still decides alone could grant itself everything anew, so it keeps its rights. So does a small owner that
-// the others chose as their operator, unless it leaves or sells to somebody who then decides alone.
+// Whether the seller loses those grants. It always does if it sells all its shares. Otherwise it
+// keeps them in two cases:
+//  - It still has the deciding majority, so it could grant them to itself again.
+//  - The other owners had that majority before the sale, so they chose it as their operator, and
+//    the buyer does not now have the majority alone.
 bool gives_up_rights(const ReadView& view, const Context& context, const SharesSold& sold);
 
 // Ends the rights by which a seller that stays an owner could license the asset or shut others out, except those that it
