@@ -1121,6 +1121,7 @@ paths:
         - {name: sector, in: query, description: "The sector that its trades share", schema: {type: string}}
         - {name: party, in: query, description: "A buyer or seller in its trades", schema: {type: string}}
         - {name: asset, in: query, description: "The asset that its trades share", schema: {type: string}}
+        - {name: counts, in: query, description: "With false, the first page leaves out the tables `counts` and `currencies`, which add up the whole period", schema: {type: boolean, default: true}}
         - {name: handed, in: query, description: "Only the cases that wait for the caller", schema: {type: string, enum: [me]}}
       responses:
         "200": {$ref: "#/components/responses/Tables"}

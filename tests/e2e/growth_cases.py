@@ -87,6 +87,21 @@ def check_own_lists(market: LargeMarket) -> None:
         expect(f"the small member finds its grants in {target}", seen and seen == [one for one in everybody if SMALL in str(one)])
 
 
+def check_cases_without_counts(reader: Reader) -> None:
+    counted, plain = (reader.get(f"/v1/alert-cases?limit=1{more}").json() for more in ("", "&counts=false"))
+    expect("a page without counts has the same cases", plain["tables"][0]["rows"] and plain["tables"] == counted["tables"][:1])
+    expect("and the same cursor", len(counted["tables"]) > 1 and plain.get("next_cursor") == counted.get("next_cursor"))
+
+
+def check_earlier_money(market: LargeMarket, reader: Reader) -> None:
+    """The index lists the orders that are open now. A report of an earlier block also needs those that have ended since."""
+    before = reader.get("/v1/reports/money").json()
+    order = reader.get("/v1/market/orders?status=FUNDED&limit=1").json()["orders"][0]
+    market.play.do(order["seller"], "cancel_order", order=order["id"], reason="out of stock")
+    expect("the refund changes the report", reader.get("/v1/reports/money").json()["tables"] != before["tables"])
+    expect("the earlier report stays", reader.get(f"/v1/reports/money?at={before['height']}").json()["tables"] == before["tables"])
+
+
 def records_read(bin_dir: pathlib.Path) -> None:
     """With eight times the deals, no GET route reads many more records, unless its answer has grown too."""
     with Network(bin_dir, kind="demo", flags=("--policy", "yunnan")) as network:
@@ -101,6 +116,8 @@ def records_read(bin_dir: pathlib.Path) -> None:
         market.play.do(READERS["member"], "change_listing", listing=market.names["listing"], change="PAUSE")
         check_sorted_offers(market)
         check_own_lists(market)
+        check_cases_without_counts(regulator := Reader(network, READERS["regulator"]))
+        check_earlier_money(market, regulator)
     census = "regulator /v1/reports/catalogue"
     expect("the count notices a route that reads every asset", grows_too_fast(few[census], many[census]))
     growing = [f"{request}: {few[request]}, then {many[request]}" for request in few

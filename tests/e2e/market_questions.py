@@ -42,6 +42,7 @@ OTHERS = {
     "assets/{code}/history": ["assets/{bestseller}/history?{page}"],
     "assets/{code}/editions/{number}": ["assets/{series}/editions/2"],
     "access": ["?order={order}&asset={code}"],
+    "alert-cases": ["?counts=false&{page}"],
     "changes": ["?own=true&{page}"],
     "deals": ["?asset={code}"],
     "hosts/{organisation}/uploader": ["?key={key}"],

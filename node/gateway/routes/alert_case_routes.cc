@@ -57,6 +57,7 @@ struct CaseQuery {
     std::optional<alerts::AlertId> cursor;
     bool only_held = false;
     bool with_deals = false;
+    bool with_counts = true;
     std::size_t limit = 0;
 
     // Programs that do not know the later rules get the counts that they always got.
@@ -85,6 +86,11 @@ Result<CaseQuery> read_case_query(const Call& call) {
     }
     query.only_held = call.parameter("handed").has_value();
     SANQUAN_TRY_ASSIGN(query.with_deals, read_switch(call, "deals"));
+    if (call.parameter("counts")) {
+        SANQUAN_TRY_ASSIGN(query.with_counts, read_switch(call, "counts"));
+    }
+    // The pages of a CSV file join into one table.
+    query.with_counts = query.with_counts && !query.cursor && !is_csv(call);
     query.currency = call.parameter("currency");
     query.sector = call.parameter("sector");
     query.party = call.parameter("party");
@@ -93,7 +99,7 @@ Result<CaseQuery> read_case_query(const Call& call) {
     return query;
 }
 
-// Takes the alerts that the reader may see, newest first. A first page goes on counting after it is full.
+// Takes the alerts that the reader may see, newest first. A page with counts goes on counting after it is full.
 class CasePage {
   public:
     CasePage(const alerts::CaseBook& book, const CaseQuery& query, const Viewer& viewer)
@@ -120,15 +126,15 @@ class CasePage {
             (is_offered || !book_.case_of(alert).steps.empty())) {
             count_and_keep(alert);
         }
-        return !has_more_ || !query_.cursor;
+        return !has_more_ || query_.with_counts;
     }
 
-    [[nodiscard]] Sheet sheet(const Period& period, bool with_counts) const {
+    [[nodiscard]] Sheet sheet(const Period& period) const {
         Sheet made{"alert-cases",
                    period,
                    {alerts::case_table(cases_)},
                    has_more_ ? alerts::text_of(last_) : ""};
-        if (with_counts) {
+        if (query_.with_counts) {
             add_counts(made.tables);
         }
         return made;
@@ -280,9 +286,7 @@ Result<Answer> list_alert_cases(const RouteContext& context, const Call& call,
     }
     SANQUAN_TRY(walk_cases(context, book, ids, before, !query.only_held, visit));
     SANQUAN_TRY(passed);
-    // The pages of a CSV file join into one table.
-    const bool with_counts = !query.cursor && !is_csv(call);
-    Answer answer = table_answer(call, *now.view, page.sheet(period, with_counts));
+    Answer answer = table_answer(call, *now.view, page.sheet(period));
     answer.work = page.work();
     return answer;
 }
@@ -361,7 +365,7 @@ void add_alert_case_routes(Router& router, const RouteContextPtr& context) {
     router.add({"GET",
                 "/v1/alert-cases",
                 {"day", "from", "to", "at", "zone", "format", "lang", "rule", "status", "currency",
-                 "sector", "party", "asset", "handed", "limit", "cursor", "deals"},
+                 "sector", "party", "asset", "handed", "limit", "cursor", "deals", "counts"},
                 handler(list_alert_cases)});
     router.add({"GET",
                 "/v1/alert-cases/{id}",
