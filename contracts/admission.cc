@@ -11,8 +11,8 @@
 #include "contracts/governance/upgrade_rules.h"
 #include "contracts/parties/delivery_keys.h"
 #include "contracts/parties/key_records.h"
-#include "contracts/rights/editions.h"
-#include "contracts/rights/rights_query.h"
+#include "contracts/rights/editions/editions.h"
+#include "contracts/rights/grants/rights_query.h"
 #include "contracts/team/team_guard.h"
 #include "ledger/base/limits.h"
 

@@ -5087,7 +5087,7 @@ components:
         claimed_ms: {$ref: "#/components/schemas/Number64"}
     Calendar:
       type: object
-      description: "How a series divides time into periods (contracts/rights/calendar.h). An irregular series has neither length nor months."
+      description: "How a series divides time into periods (contracts/rights/editions/calendar.h). An irregular series has neither length nor months."
       required: [length_ms, months, working_days]
       properties:
         length_ms: {$ref: "#/components/schemas/Number64"}

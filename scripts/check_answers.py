@@ -15,13 +15,13 @@ EXCEPTIONS = {
     "client/books/report_sheet.cc": "shows any table by the columns that it names",
     "client/cli/buy/offer_text.cc": "shows a listing's terms by the names of their protobuf fields",
     "client/seller/calls/success_mark.cc": "reads the seller's own service, by the member that the seller names",
-    "client/seller/s3_credentials.cc": "reads a store's file",
-    "client/seller/served_files.cc": "reads TOML",
+    "client/seller/storage/s3_credentials.cc": "reads a store's file",
+    "client/seller/storage/served_files.cc": "reads TOML",
     "client/trade/buy/data_package.cc": "reads the package and the cache that it wrote",
     "client/trade/buy/package_resource.cc": "reads Table Schemas, only to describe a file",
-    "client/trade/sell/api_sale.cc": "reads the local note of a sale",
-    "client/trade/sell/example_answer.cc": "reads the seller's own service, only to warn",
-    "client/trade/sell/openapi_document.cc": "reads the seller's own OpenAPI file",
+    "client/trade/sell/api/api_sale.cc": "reads the local note of a sale",
+    "client/trade/sell/api/example_answer.cc": "reads the seller's own service, only to warn",
+    "client/trade/sell/api/openapi_document.cc": "reads the seller's own OpenAPI file",
     "client/trade/sell/sale_note.cc": "reads the local note of a sale",
 }
 # The text has its literals blanked. A subscript that is assigned to writes, and a sheet's columns are not JSON.

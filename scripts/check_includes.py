@@ -94,12 +94,12 @@ def check_external(path, where, target, components, heavy, problems):
 
 
 def check_folder_order(top: str, order: list[str], graph: dict[str, list[str]], problems: list[str]) -> None:
-    """Below `top`, every folder has a place in `order` and includes no later one."""
+    """Below `top`, every folder has a place in `order` and includes no later one. earlier_rules/NAME counts as NAME."""
     places = {}
     for path in graph:
         if not path.startswith(top + "/"):
             continue
-        first, slash, _ = path.removeprefix(top + "/").partition("/")
+        first, slash, _ = path.removeprefix(top + "/").removeprefix("earlier_rules/").partition("/")
         place = first if slash or first in order else "."
         if place in order:
             places[path] = order.index(place)

@@ -6,7 +6,7 @@
 #include <array>
 #include <set>
 
-#include "client/seller/kept_editions.h"
+#include "client/seller/storage/kept_editions.h"
 #include "client/support/running_digest.h"
 
 namespace sanquan::backup {

@@ -23,7 +23,7 @@ set_source_files_properties(${CMAKE_CURRENT_BINARY_DIR}/embedded_codes.cc PROPER
 sanquan_library(subcommand SOURCES shell/subcommand.cc PRIVATE_DEPENDS CLI11::CLI11)
 sanquan_library(
   cli
-  FOLDERS shell+policy+bench+mirror+books+bank+health queries+operations+operations/table+desk founding+processes+proofs+network+watch+import+console+backup
+  FOLDERS shell+policy+bench+mirror+books+bank+health queries+operations+operations/table+reports founding+processes+proofs+network+watch+import+console+backup
           sell+provide+serve+approve+buy+inspect+call+.
   EXCEPT main.cc shell/subcommand.cc
   SOURCES ${CMAKE_CURRENT_BINARY_DIR}/build_id.cc ${CMAKE_CURRENT_BINARY_DIR}/embedded_codes.cc

@@ -10,7 +10,7 @@
 #include "client/lib/transaction_builder.h"
 #include "client/portal/mail_notices.h"
 #include "client/portal/site.h"
-#include "client/seller/open_request.h"
+#include "client/seller/delivery/open_request.h"
 #include "client/support/last_block.h"
 #include "ledger/base/limits.h"
 

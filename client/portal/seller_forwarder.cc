@@ -8,11 +8,11 @@
 
 #include "client/api/answers.h"
 #include "client/lib/download_request.h"
-#include "client/seller/download_counts.h"
-#include "client/seller/open_request.h"
-#include "client/seller/route_guide.h"
+#include "client/seller/apis/route_guide.h"
+#include "client/seller/delivery/download_counts.h"
+#include "client/seller/delivery/open_request.h"
 #include "client/seller/service_problem.h"
-#include "client/seller/uploads.h"
+#include "client/seller/storage/uploads.h"
 
 namespace sanquan::portal {
 namespace {

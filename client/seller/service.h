@@ -8,12 +8,12 @@
 
 #include "client/lib/host_port.h"
 #include "client/seller/calls/known_meters.h"
+#include "client/seller/health/stock_settings.h"
 #include "client/seller/host/host_settings.h"
 #include "client/seller/ledger_link.h"
 #include "client/seller/service_keys.h"
 #include "client/seller/service_listener.h"
 #include "client/seller/service_places.h"
-#include "client/seller/stock_settings.h"
 #include "client/support/open_file.h"
 #include "client/support/session.h"
 #include "ledger/base/result.h"

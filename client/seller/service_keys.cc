@@ -8,7 +8,7 @@
 #include "client/api/answers.h"
 #include "client/lib/download_request.h"
 #include "client/lib/key_source.h"
-#include "client/seller/served_files.h"
+#include "client/seller/storage/served_files.h"
 #include "client/support/open_file.h"
 #include "client/support/reader.h"
 #include "client/support/write_file.h"

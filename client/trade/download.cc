@@ -7,7 +7,7 @@
 #include <optional>
 
 #include "client/lib/ledger_client.h"
-#include "client/seller/samples.h"
+#include "client/seller/storage/samples.h"
 #include "client/support/visible.h"
 #include "ledger/base/number.h"
 

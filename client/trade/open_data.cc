@@ -5,8 +5,8 @@
 
 #include "client/api/services.h"
 #include "client/lib/transaction_builder.h"
-#include "client/seller/download_counts.h"
-#include "client/seller/open_request.h"
+#include "client/seller/delivery/download_counts.h"
+#include "client/seller/delivery/open_request.h"
 #include "client/support/site_address.h"
 #include "client/trade/download.h"
 #include "ledger/codec/strict_json.h"

@@ -5,8 +5,8 @@
 #include "contracts/core/explain.h"
 #include "contracts/parties/team_keys.h"
 #include "contracts/policy/provision.h"
-#include "contracts/rights/clock.h"
-#include "contracts/rights/rights_query.h"
+#include "contracts/rights/grants/rights_query.h"
+#include "contracts/rights/stops/clock.h"
 
 namespace sanquan::contracts {
 namespace questions {

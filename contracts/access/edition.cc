@@ -7,8 +7,8 @@
 #include "contracts/market/market_rules.h"
 #include "contracts/policy/provision.h"
 #include "contracts/policy/withdrawn_content.h"
-#include "contracts/rights/editions.h"
-#include "contracts/rights/rights_query.h"
+#include "contracts/rights/editions/editions.h"
+#include "contracts/rights/grants/rights_query.h"
 
 namespace sanquan::contracts {
 namespace questions {

@@ -9,8 +9,8 @@
 #include "contracts/policy/provision.h"
 #include "contracts/rights/asset_records.h"
 #include "contracts/rights/asset_rules.h"
-#include "contracts/rights/rights_query.h"
-#include "contracts/rights/use_chain.h"
+#include "contracts/rights/grants/rights_query.h"
+#include "contracts/rights/grants/use_chain.h"
 #include "ledger/model/state_keys.h"
 
 namespace sanquan::contracts {

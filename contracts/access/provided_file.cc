@@ -3,7 +3,7 @@
 #include "contracts/core/explain.h"
 #include "contracts/gate/hosting.h"
 #include "contracts/policy/provision.h"
-#include "contracts/rights/rights_query.h"
+#include "contracts/rights/grants/rights_query.h"
 
 namespace sanquan::contracts {
 namespace {

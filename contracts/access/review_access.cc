@@ -15,9 +15,9 @@
 #include "contracts/policy/withdrawn_content.h"
 #include "contracts/rights/asset_records.h"
 #include "contracts/rights/asset_rules.h"
-#include "contracts/rights/content_verdicts.h"
-#include "contracts/rights/editions.h"
-#include "contracts/rights/use_chain.h"
+#include "contracts/rights/content/content_verdicts.h"
+#include "contracts/rights/editions/editions.h"
+#include "contracts/rights/grants/use_chain.h"
 #include "ledger/model/edition_keys.h"
 
 namespace sanquan::contracts {

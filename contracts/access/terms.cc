@@ -16,12 +16,12 @@
 #include "contracts/money/meter_records.h"
 #include "contracts/odrl/odrl.h"
 #include "contracts/rights/asset_records.h"
-#include "contracts/rights/delivery_stops.h"
-#include "contracts/rights/earlier_content.h"
-#include "contracts/rights/editions.h"
-#include "contracts/rights/grant_chain.h"
-#include "contracts/rights/succession.h"
-#include "contracts/rights/use_chain.h"
+#include "contracts/rights/editions/earlier_content.h"
+#include "contracts/rights/editions/editions.h"
+#include "contracts/rights/editions/succession.h"
+#include "contracts/rights/grants/grant_chain.h"
+#include "contracts/rights/grants/use_chain.h"
+#include "contracts/rights/stops/delivery_stops.h"
 
 namespace sanquan::contracts::questions {
 namespace {

@@ -18,8 +18,8 @@
 #include "contracts/registry.h"
 #include "contracts/rights/asset_records.h"
 #include "contracts/rights/asset_rules.h"
-#include "contracts/rights/grants.h"
-#include "contracts/rights/use_chain.h"
+#include "contracts/rights/grants/grants.h"
+#include "contracts/rights/grants/use_chain.h"
 #include "ledger/model/state_keys.h"
 
 namespace sanquan::contracts::questions {

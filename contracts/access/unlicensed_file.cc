@@ -13,8 +13,8 @@
 #include "contracts/policy/provision.h"
 #include "contracts/policy/withdrawn_content.h"
 #include "contracts/rights/asset_rules.h"
-#include "contracts/rights/content_verdicts.h"
-#include "contracts/rights/price_waivers.h"
+#include "contracts/rights/content/content_verdicts.h"
+#include "contracts/rights/revenue/price_waivers.h"
 #include "ledger/model/state_keys.h"
 
 namespace sanquan::contracts::questions {

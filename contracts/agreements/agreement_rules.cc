@@ -7,7 +7,7 @@
 #include "contracts/core/explain.h"
 #include "contracts/core/operation_rows.h"
 #include "contracts/core/records.h"
-#include "contracts/rights/grant_chain.h"
+#include "contracts/rights/grants/grant_chain.h"
 #include "ledger/model/agreement_keys.h"
 
 namespace sanquan::contracts {

@@ -8,7 +8,7 @@
 #include "contracts/core/checks.h"
 #include "contracts/core/explain.h"
 #include "contracts/core/records.h"
-#include "contracts/rights/grant_chain.h"
+#include "contracts/rights/grants/grant_chain.h"
 #include "ledger/model/agreement_keys.h"
 
 namespace sanquan::contracts {

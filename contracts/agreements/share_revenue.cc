@@ -4,16 +4,16 @@
 #include <vector>
 
 #include "contracts/agreements/agreement_rules.h"
-#include "contracts/agreements/before_4_revenue.h"
 #include "contracts/core/checks.h"
 #include "contracts/core/explain.h"
 #include "contracts/core/operations.h"
+#include "contracts/earlier_rules/agreements/before_4_revenue.h"
 #include "contracts/money/balances.h"
 #include "contracts/policy/requirements.h"
 #include "contracts/rights/asset_records.h"
 #include "contracts/rights/asset_rules.h"
-#include "contracts/rights/former_owners.h"
-#include "contracts/rights/split.h"
+#include "contracts/rights/revenue/former_owners.h"
+#include "contracts/rights/revenue/split.h"
 #include "ledger/model/state_keys.h"
 
 namespace sanquan::contracts {

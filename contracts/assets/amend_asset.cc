@@ -10,10 +10,10 @@
 #include "contracts/policy/provision.h"
 #include "contracts/rights/asset_records.h"
 #include "contracts/rights/asset_rules.h"
-#include "contracts/rights/content_verdicts.h"
-#include "contracts/rights/reservation.h"
+#include "contracts/rights/content/content_verdicts.h"
+#include "contracts/rights/grants/reservation.h"
 #include "contracts/rights/revision.h"
-#include "contracts/rights/standing.h"
+#include "contracts/rights/stops/standing.h"
 
 namespace sanquan::contracts {
 namespace {

@@ -7,7 +7,7 @@
 #include "contracts/core/periods.h"
 #include "contracts/core/rules.h"
 #include "contracts/rights/asset_records.h"
-#include "contracts/rights/content_verdicts.h"
+#include "contracts/rights/content/content_verdicts.h"
 #include "ledger/base/amount.h"
 #include "ledger/base/limits.h"
 #include "ledger/model/asset_code.h"

@@ -14,7 +14,7 @@
 #include "contracts/rights/as_seen.h"
 #include "contracts/rights/asset_records.h"
 #include "contracts/rights/asset_rules.h"
-#include "contracts/rights/standing.h"
+#include "contracts/rights/stops/standing.h"
 #include "ledger/model/asset_code.h"
 
 namespace sanquan::contracts {

@@ -10,7 +10,7 @@
 #include "contracts/rights/asset_records.h"
 #include "contracts/rights/asset_rules.h"
 #include "contracts/rights/majority.h"
-#include "contracts/rights/standing.h"
+#include "contracts/rights/stops/standing.h"
 
 namespace sanquan::contracts {
 

@@ -8,7 +8,7 @@
 #include "contracts/core/explain.h"
 #include "contracts/rights/asset_records.h"
 #include "contracts/rights/asset_rules.h"
-#include "contracts/rights/standing.h"
+#include "contracts/rights/stops/standing.h"
 #include "ledger/codec/canonical.h"
 
 namespace sanquan::contracts {

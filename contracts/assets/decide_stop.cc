@@ -17,7 +17,7 @@
 #include "contracts/policy/statement_stops.h"
 #include "contracts/policy/stop_cases.h"
 #include "contracts/rights/asset_records.h"
-#include "contracts/rights/standing.h"
+#include "contracts/rights/stops/standing.h"
 
 namespace sanquan::contracts {
 namespace {

@@ -1,4 +1,4 @@
-// Writes the records of editions, whose rules stand in contracts/rights/editions.h. Pure.
+// Writes the records of editions, whose rules stand in contracts/rights/editions/editions.h. Pure.
 #pragma once
 
 #include <cstdint>

@@ -8,7 +8,7 @@
 #include "contracts/policy/stop_cases.h"
 #include "contracts/rights/asset_records.h"
 #include "contracts/rights/asset_rules.h"
-#include "contracts/rights/editions.h"
+#include "contracts/rights/editions/editions.h"
 #include "ledger/model/asset_code.h"
 #include "ledger/model/edition_keys.h"
 #include "ledger/model/stop_keys.h"

@@ -4,11 +4,11 @@
 #include "contracts/gate/hosting.h"
 #include "contracts/policy/subjects.h"
 #include "contracts/rights/asset_records.h"
-#include "contracts/rights/clock.h"
-#include "contracts/rights/content_verdicts.h"
-#include "contracts/rights/delivery_stops.h"
-#include "contracts/rights/editions.h"
+#include "contracts/rights/content/content_verdicts.h"
+#include "contracts/rights/editions/editions.h"
 #include "contracts/rights/sources.h"
+#include "contracts/rights/stops/clock.h"
+#include "contracts/rights/stops/delivery_stops.h"
 #include "ledger/model/stop_keys.h"
 
 namespace sanquan::contracts {

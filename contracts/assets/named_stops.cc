@@ -20,9 +20,9 @@
 #include "contracts/policy/trade_stops.h"
 #include "contracts/policy/withdrawn_content.h"
 #include "contracts/rights/asset_records.h"
-#include "contracts/rights/content_ties.h"
-#include "contracts/rights/content_verdicts.h"
-#include "contracts/rights/standing.h"
+#include "contracts/rights/content/content_ties.h"
+#include "contracts/rights/content/content_verdicts.h"
+#include "contracts/rights/stops/standing.h"
 #include "ledger/model/policy_keys.h"
 #include "ledger/model/stop_keys.h"
 

@@ -9,9 +9,9 @@
 #include "contracts/rights/asset_life_cycle.h"
 #include "contracts/rights/asset_records.h"
 #include "contracts/rights/asset_rules.h"
-#include "contracts/rights/former_owners.h"
 #include "contracts/rights/majority.h"
-#include "contracts/rights/standing.h"
+#include "contracts/rights/revenue/former_owners.h"
+#include "contracts/rights/stops/standing.h"
 #include "ledger/base/limits.h"
 #include "ledger/model/asset_code.h"
 

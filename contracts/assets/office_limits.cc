@@ -12,8 +12,8 @@
 #include "contracts/policy/stand_ins.h"
 #include "contracts/rights/asset_records.h"
 #include "contracts/rights/asset_rules.h"
+#include "contracts/rights/grants/use_chain.h"
 #include "contracts/rights/sources.h"
-#include "contracts/rights/use_chain.h"
 #include "ledger/model/suite.h"
 
 namespace sanquan::contracts {

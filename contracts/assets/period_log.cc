@@ -9,9 +9,9 @@
 
 #include "contracts/core/explain.h"
 #include "contracts/core/records.h"
-#include "contracts/rights/calendar.h"
-#include "contracts/rights/editions.h"
-#include "contracts/rights/trivial_content.h"
+#include "contracts/rights/content/trivial_content.h"
+#include "contracts/rights/editions/calendar.h"
+#include "contracts/rights/editions/editions.h"
 #include "ledger/model/edition_keys.h"
 
 namespace sanquan::contracts {

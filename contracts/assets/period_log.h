@@ -1,5 +1,5 @@
 // Records which edition of a series belongs to which period, such as a day or a month. The rules
-// are in contracts/rights/calendar.h. Pure.
+// are in contracts/rights/editions/calendar.h. Pure.
 //
 // Example: a daily series publishes editions 7 and 8, both dated 3 March. Edition 7 came first, so
 // it fills that day, and the receipt of edition 8 says `same_period_as` 7. If an office stops

@@ -18,13 +18,13 @@
 #include "contracts/rights/asset_life_cycle.h"
 #include "contracts/rights/asset_records.h"
 #include "contracts/rights/asset_rules.h"
-#include "contracts/rights/content_verdicts.h"
-#include "contracts/rights/earlier_content.h"
-#include "contracts/rights/editions.h"
-#include "contracts/rights/offers.h"
+#include "contracts/rights/content/content_verdicts.h"
+#include "contracts/rights/editions/earlier_content.h"
+#include "contracts/rights/editions/editions.h"
+#include "contracts/rights/grants/offers.h"
 #include "contracts/rights/revision.h"
 #include "contracts/rights/sources.h"
-#include "contracts/rights/standing.h"
+#include "contracts/rights/stops/standing.h"
 #include "ledger/base/limits.h"
 
 namespace sanquan::contracts {

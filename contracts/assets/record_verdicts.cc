@@ -8,8 +8,8 @@
 #include "contracts/core/explain.h"
 #include "contracts/policy/stop_cases.h"
 #include "contracts/rights/asset_records.h"
-#include "contracts/rights/content_verdicts.h"
-#include "contracts/rights/standing.h"
+#include "contracts/rights/content/content_verdicts.h"
+#include "contracts/rights/stops/standing.h"
 
 namespace sanquan::contracts {
 namespace {

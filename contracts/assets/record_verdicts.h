@@ -1,4 +1,4 @@
-// Files an authority's verdict under the asset's content, where contracts/rights/content_verdicts.h finds it.
+// Files an authority's verdict under the asset's content, where contracts/rights/content/content_verdicts.h finds it.
 // A contract calls these after its own writes. They do nothing before kVerdictsFollowContent. Pure.
 #pragma once
 

@@ -11,7 +11,7 @@
 #include "contracts/rights/asset_life_cycle.h"
 #include "contracts/rights/asset_records.h"
 #include "contracts/rights/asset_rules.h"
-#include "contracts/rights/standing.h"
+#include "contracts/rights/stops/standing.h"
 
 namespace sanquan::contracts {
 

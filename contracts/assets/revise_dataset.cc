@@ -11,7 +11,7 @@
 #include "contracts/core/wire_versions.h"
 #include "contracts/rights/asset_records.h"
 #include "contracts/rights/asset_rules.h"
-#include "contracts/rights/content_verdicts.h"
+#include "contracts/rights/content/content_verdicts.h"
 #include "contracts/rights/revision.h"
 
 namespace sanquan::contracts {

@@ -10,7 +10,7 @@
 #include "contracts/core/records.h"
 #include "contracts/rights/asset_records.h"
 #include "contracts/rights/asset_rules.h"
-#include "contracts/rights/editions.h"
+#include "contracts/rights/editions/editions.h"
 #include "ledger/model/day_span.h"
 
 namespace sanquan::contracts {

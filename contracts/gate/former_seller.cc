@@ -3,7 +3,7 @@
 #include "contracts/core/records.h"
 #include "contracts/gate/hosting.h"
 #include "contracts/rights/asset_rules.h"
-#include "contracts/rights/pledges.h"
+#include "contracts/rights/grants/pledges.h"
 #include "ledger/codec/state_asset.pb.h"
 #include "ledger/codec/state_market.pb.h"
 #include "ledger/codec/state_party.pb.h"

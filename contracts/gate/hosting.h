@@ -15,7 +15,7 @@
 #include <string>
 
 #include "contracts/core/contract.h"
-#include "contracts/rights/stops.h"
+#include "contracts/rights/stops/stops.h"
 #include "ledger/codec/edition.pb.h"
 #include "ledger/codec/hosting.pb.h"
 #include "ledger/codec/state_market.pb.h"

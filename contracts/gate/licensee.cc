@@ -6,12 +6,12 @@
 #include "contracts/gate/gate.h"
 #include "contracts/policy/withdrawn_content.h"
 #include "contracts/rights/asset_records.h"
-#include "contracts/rights/bought.h"
-#include "contracts/rights/earlier_content.h"
-#include "contracts/rights/editions.h"
-#include "contracts/rights/paid.h"
-#include "contracts/rights/standing.h"
-#include "contracts/rights/use_chain.h"
+#include "contracts/rights/editions/earlier_content.h"
+#include "contracts/rights/editions/editions.h"
+#include "contracts/rights/grants/bought.h"
+#include "contracts/rights/grants/paid.h"
+#include "contracts/rights/grants/use_chain.h"
+#include "contracts/rights/stops/standing.h"
 #include "ledger/codec/state_market.pb.h"
 
 namespace sanquan::contracts {
@@ -65,7 +65,7 @@ Bytes corrected_if_stopped(const ReadView& view, const Context& context, const s
     return latest ? latest->content() : content;
 }
 
-// Only the content that stops a licence's clock (rights/clock.h) may refuse its use in the time that it has regained.
+// Only the content that stops a licence's clock (rights/stops/clock.h) may refuse its use in the time that it has regained.
 // That is no file at all for calls, or once a correction has taken the delivered edition's place.
 Bytes content_in_use(const ReadView& view, const Context& context, const wire::OrderRecord& order,
                      Way way) {

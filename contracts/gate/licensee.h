@@ -9,7 +9,7 @@
 #include <vector>
 
 #include "contracts/core/contract.h"
-#include "contracts/rights/grant_chain.h"
+#include "contracts/rights/grants/grant_chain.h"
 #include "ledger/codec/state_market.pb.h"
 
 namespace sanquan::contracts {

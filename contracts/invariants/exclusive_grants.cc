@@ -9,7 +9,7 @@
 #include "contracts/core/records.h"
 #include "contracts/invariants/all.h"
 #include "contracts/invariants/exclusive_sweep.h"
-#include "contracts/rights/grant_chain.h"
+#include "contracts/rights/grants/grant_chain.h"
 #include "ledger/model/state_keys.h"
 
 namespace sanquan::contracts {

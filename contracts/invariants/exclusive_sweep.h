@@ -10,7 +10,7 @@
 #include <utility>
 #include <vector>
 
-#include "contracts/rights/grant_chain.h"
+#include "contracts/rights/grants/grant_chain.h"
 
 namespace sanquan::contracts {
 

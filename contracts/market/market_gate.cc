@@ -1,8 +1,8 @@
 #include "contracts/market/market_gate.h"
 
 #include "contracts/core/explain.h"
+#include "contracts/earlier_rules/market/before_4_gate.h"
 #include "contracts/gate/gate.h"
-#include "contracts/market/before_4_gate.h"
 #include "contracts/market/market_rules.h"
 #include "contracts/rights/asset_rules.h"
 

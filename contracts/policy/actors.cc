@@ -9,7 +9,7 @@
 #include "contracts/policy/subjects.h"
 #include "contracts/rights/asset_records.h"
 #include "contracts/rights/asset_rules.h"
-#include "contracts/rights/grant_chain.h"
+#include "contracts/rights/grants/grant_chain.h"
 #include "ledger/codec/state_market.pb.h"
 
 namespace sanquan::contracts {

@@ -9,7 +9,7 @@
 #include "contracts/policy/statements.h"
 #include "contracts/rights/as_seen.h"
 #include "contracts/rights/asset_records.h"
-#include "contracts/rights/content_ties.h"
+#include "contracts/rights/content/content_ties.h"
 #include "contracts/rights/sources.h"
 #include "ledger/model/api_route.h"
 #include "ledger/model/state_keys.h"

@@ -10,7 +10,7 @@
 #include "contracts/core/running_periods.h"
 #include "contracts/rights/asset_records.h"
 #include "contracts/rights/asset_rules.h"
-#include "contracts/rights/content_verdicts.h"
+#include "contracts/rights/content/content_verdicts.h"
 #include "ledger/model/asset_code.h"
 
 namespace sanquan::contracts {

@@ -4,7 +4,7 @@
 #include <array>
 
 #include "contracts/rights/asset_records.h"
-#include "contracts/rights/grant_chain.h"
+#include "contracts/rights/grants/grant_chain.h"
 #include "ledger/codec/agreement.pb.h"
 #include "ledger/codec/state_market.pb.h"
 #include "ledger/codec/state_party.pb.h"

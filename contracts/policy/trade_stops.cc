@@ -13,7 +13,7 @@
 #include "contracts/policy/rule_book.h"
 #include "contracts/policy/stop_cases.h"
 #include "contracts/rights/asset_rules.h"
-#include "contracts/rights/content_ties.h"
+#include "contracts/rights/content/content_ties.h"
 #include "contracts/rights/sources.h"
 #include "ledger/model/content_keys.h"
 #include "ledger/model/policy_keys.h"

@@ -11,8 +11,8 @@
 #include "contracts/core/rows.h"
 #include "contracts/policy/statements.h"
 #include "contracts/rights/asset_records.h"
-#include "contracts/rights/content_claims.h"
-#include "contracts/rights/content_verdicts.h"
+#include "contracts/rights/content/content_claims.h"
+#include "contracts/rights/content/content_verdicts.h"
 #include "contracts/rights/sources.h"
 #include "ledger/model/content_keys.h"
 

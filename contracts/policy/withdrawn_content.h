@@ -1,6 +1,6 @@
 // Finds out whether a file is barred because a person has withdrawn consent to the use of their
 // data. A withdrawal bars the content that the asset had until then, and the products made from it.
-// Content that is added afterwards is not barred. contracts/doors/content numbers the withdrawals,
+// Content that is added afterwards is not barred. contracts/postconditions/content numbers the withdrawals,
 // which tells what came first. Pure.
 #pragma once
 

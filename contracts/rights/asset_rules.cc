@@ -10,10 +10,10 @@
 #include "contracts/core/rules.h"
 #include "contracts/odrl/odrl_constraint.h"
 #include "contracts/rights/asset_records.h"
-#include "contracts/rights/clock.h"
-#include "contracts/rights/content_verdicts.h"
+#include "contracts/rights/content/content_verdicts.h"
 #include "contracts/rights/sources.h"
-#include "contracts/rights/standing.h"
+#include "contracts/rights/stops/clock.h"
+#include "contracts/rights/stops/standing.h"
 #include "ledger/base/amount.h"
 #include "ledger/model/asset_code.h"
 

@@ -75,7 +75,7 @@ enum class Exclusivity : std::uint8_t { kAny, kExclusive };
 
 // Passes when `organisation` may do `action` with the asset under the grant that it cites: live,
 // held by it, of this asset, holding the action (and exclusive, when asked), which the truth table
-// (contracts/rights/rights_table.h) allows in the asset's state. kNotGrantHolder, kGrantOtherAsset,
+// (contracts/rights/grants/rights_table.h) allows in the asset's state. kNotGrantHolder, kGrantOtherAsset,
 // kActionNotOfRight, kNotExclusive, kLevelCore, codes of grant_live().
 Verdict may_act_under(const ReadView& view, const Context& context, std::string_view grant,
                       std::string_view organisation, std::string_view asset, wire::Action action,

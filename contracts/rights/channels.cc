@@ -89,7 +89,7 @@ Verdict check_channel_of_grant(const ReadView& view, const Context& context,
     if (record->channel() != wire::CHANNEL_SHARE) {
         return kPass;
     }
-    // Under a provision, the owners' consent names the recipients (doors/giving/provision_guard.cc).
+    // Under a provision, the owners' consent names the recipients (postconditions/giving/provision_guard.cc).
     if (context.has(Change::kProvision) && terms.right() == wire::USAGE && terms.parent().empty()) {
         return kPass;
     }

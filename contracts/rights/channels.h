@@ -1,5 +1,5 @@
 // An asset's channel 流通渠道 limits who gets the data and what may be asked for it. Rights that were granted before the
-// channel was set stay in force; doors/right/uses.cc decides what may be paid for their use. Pure.
+// channel was set stay in force; postconditions/right/uses.cc decides what may be paid for their use. Pure.
 #pragma once
 
 #include <cstdint>

@@ -6,8 +6,8 @@
 
 #include "contracts/rights/asset_records.h"
 #include "contracts/rights/asset_rules.h"
-#include "contracts/rights/grant_chain.h"
-#include "contracts/rights/pledges.h"
+#include "contracts/rights/grants/grant_chain.h"
+#include "contracts/rights/grants/pledges.h"
 
 namespace sanquan::contracts {
 namespace {

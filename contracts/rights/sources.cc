@@ -7,8 +7,8 @@
 #include "contracts/core/explain.h"
 #include "contracts/rights/asset_records.h"
 #include "contracts/rights/asset_rules.h"
-#include "contracts/rights/grant_chain.h"
-#include "contracts/rights/pledges.h"
+#include "contracts/rights/grants/grant_chain.h"
+#include "contracts/rights/grants/pledges.h"
 #include "ledger/codec/state_party.pb.h"
 
 namespace sanquan::contracts {

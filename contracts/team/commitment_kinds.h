@@ -6,7 +6,7 @@
 #include <optional>
 #include <string>
 
-#include "contracts/doors/passage.h"
+#include "contracts/postconditions/passage.h"
 
 namespace sanquan::contracts {
 

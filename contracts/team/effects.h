@@ -8,8 +8,8 @@
 #include <map>
 #include <string>
 
-#include "contracts/doors/passage.h"
 #include "contracts/parties/team_keys.h"
+#include "contracts/postconditions/passage.h"
 
 namespace sanquan::contracts {
 

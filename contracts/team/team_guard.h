@@ -7,7 +7,7 @@
 #pragma once
 
 #include "contracts/core/contract.h"
-#include "contracts/doors/passage.h"
+#include "contracts/postconditions/passage.h"
 #include "ledger/codec/transaction.pb.h"
 
 namespace sanquan::contracts {

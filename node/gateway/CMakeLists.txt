@@ -1,11 +1,11 @@
 # The HTTP gateway: /v1 over TLS 1.3 (docs/openapi.yaml).
 # Every trade passes these routes and views, and every follower of the ledger.
 string(JOIN + trading routes/routes.cc routes/access_routes.cc routes/bundle.cc routes/submit_answers.cc routes/transaction_routes.cc
-       views/block_event.cc views/receipt_json.cc views/transaction_view.cc views/viewer.cc)
+       views/block_event.cc views/receipt_json.cc views/transaction_view.cc access/viewer.cc)
 sanquan_library(
   gateway
   FOLDERS http+.+${trading}
-  COLD routes+views+catalogue
+  COLD routes+access+views+views/*+catalogue
   ALONE http/request_head.cc
   DEPENDS sanquan_node_net sanquan_model sanquan_json_format sanquan_json sanquan_state_view
           sanquan_index sanquan_reports sanquan_store sanquan_console_files sanquan_fact_money sanquan_voucher

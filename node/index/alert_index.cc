@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "contracts/bank/custody.h"
-#include "contracts/rights/rights_query.h"
+#include "contracts/rights/grants/rights_query.h"
 #include "ledger/state/read_cache.h"
 #include "node/base/log.h"
 #include "node/index/index_keys.h"

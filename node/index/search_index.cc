@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "contracts/policy/provision.h"
-#include "contracts/rights/rights_query.h"
+#include "contracts/rights/grants/rights_query.h"
 #include "ledger/model/policy_keys.h"
 #include "ledger/model/provision.h"
 #include "node/index/index_store.h"

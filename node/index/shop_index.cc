@@ -9,7 +9,7 @@
 #include "contracts/market/listings/plans.h"
 #include "contracts/money/meter_records.h"
 #include "contracts/odrl/odrl_usable.h"
-#include "contracts/rights/rights_query.h"
+#include "contracts/rights/grants/rights_query.h"
 #include "ledger/model/asset_code.h"
 #include "ledger/model/policy_keys.h"
 #include "ledger/model/state_keys.h"

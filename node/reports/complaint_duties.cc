@@ -10,7 +10,7 @@
 #include "contracts/market/disputes/disputes.h"
 #include "contracts/market/orders/stranded_orders.h"
 #include "contracts/rights/sources.h"
-#include "contracts/rights/stops.h"
+#include "contracts/rights/stops/stops.h"
 #include "ledger/model/state_keys.h"
 #include "node/reports/agenda.h"
 #include "node/reports/tasks.h"

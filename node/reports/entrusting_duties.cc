@@ -3,7 +3,7 @@
 #include "contracts/policy/statements.h"
 #include "contracts/rights/asset_records.h"
 #include "contracts/rights/asset_rules.h"
-#include "contracts/rights/grant_chain.h"
+#include "contracts/rights/grants/grant_chain.h"
 #include "ledger/model/policy_keys.h"
 #include "ledger/model/state_keys.h"
 #include "node/reports/steps/entrusting.h"

@@ -8,7 +8,7 @@
 #include "contracts/market/listings/plans.h"
 #include "contracts/rights/asset_records.h"
 #include "contracts/rights/asset_rules.h"
-#include "contracts/rights/grant_chain.h"
+#include "contracts/rights/grants/grant_chain.h"
 #include "ledger/model/state_keys.h"
 #include "node/reports/agenda.h"
 

@@ -13,7 +13,7 @@
 #include "contracts/market/listings/private_offers.h"
 #include "contracts/market/market_rules.h"
 #include "contracts/money/meter_records.h"
-#include "contracts/rights/grant_chain.h"
+#include "contracts/rights/grants/grant_chain.h"
 #include "ledger/model/state_keys.h"
 
 namespace sanquan::reports {

@@ -11,7 +11,7 @@
 #include "contracts/policy/actors.h"
 #include "contracts/policy/answers.h"
 #include "contracts/policy/statements.h"
-#include "contracts/rights/content_ties.h"
+#include "contracts/rights/content/content_ties.h"
 #include "ledger/codec/state_asset.pb.h"
 #include "ledger/codec/state_market.pb.h"
 #include "ledger/model/account_requests.h"

@@ -9,7 +9,7 @@
 
 #include "contracts/core/checks.h"
 #include "contracts/policy/batches.h"
-#include "contracts/rights/editions.h"
+#include "contracts/rights/editions/editions.h"
 #include "ledger/base/rfc3339.h"
 #include "node/reports/census.h"
 #include "node/reports/obtainable.h"

@@ -7,8 +7,8 @@
 #include <filesystem>
 #include <set>
 
-#include "node/gateway/views/journal_page.h"
-#include "node/gateway/views/visible_journal.h"
+#include "node/gateway/access/visible_journal.h"
+#include "node/gateway/views/tables/journal_page.h"
 #include "node/reports/reports.h"
 #include "tests/bench/bench_report.h"
 #include "tests/bench/journal_readers.h"

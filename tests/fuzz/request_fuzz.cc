@@ -4,9 +4,9 @@
 
 #include "ledger/base/limits.h"
 #include "ledger/base/text.h"
+#include "node/gateway/access/viewer.h"
 #include "node/gateway/http/api_types.h"
 #include "node/gateway/http/request_head.h"
-#include "node/gateway/views/viewer.h"
 #include "tests/fuzz/fuzz.h"
 
 namespace {

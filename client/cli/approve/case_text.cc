@@ -16,7 +16,7 @@
 #include "client/cli/shell/record_text.h"
 #include "client/support/directory.h"
 #include "client/support/visible.h"
-#include "client/trade/sell/tariff.h"
+#include "client/trade/sell/listing/tariff.h"
 #include "ledger/codec/json_format.h"
 #include "ledger/model/asset_code.h"
 

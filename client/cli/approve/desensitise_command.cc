@@ -11,12 +11,12 @@
 #include "client/cli/shell/dialect_options.h"
 #include "client/inspect/hidden_names.h"
 #include "client/inspect/inspection_text.h"
-#include "client/seller/served_files.h"
+#include "client/seller/storage/served_files.h"
 #include "client/support/aliases.h"
 #include "client/support/file_digest.h"
 #include "client/support/reader.h"
 #include "client/support/visible.h"
-#include "client/trade/sell/output_salt.h"
+#include "client/trade/sell/files/output_salt.h"
 #include "client/trade/signed_inspection.h"
 
 namespace sanquan::cli {

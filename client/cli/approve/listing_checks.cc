@@ -10,7 +10,7 @@
 #include "client/support/progress.h"
 #include "client/support/visible.h"
 #include "client/trade/download.h"
-#include "client/trade/sell/tariff.h"
+#include "client/trade/sell/listing/tariff.h"
 
 namespace sanquan::cli {
 namespace {

@@ -7,7 +7,7 @@
 #include "client/cli/operations/send_transaction.h"
 #include "client/support/directory.h"
 #include "client/support/reader.h"
-#include "client/trade/sell/tariff.h"
+#include "client/trade/sell/listing/tariff.h"
 
 namespace sanquan::cli {
 namespace {

@@ -8,7 +8,7 @@
 #include "client/cli/bank/account_papers.h"
 #include "client/cli/bank/commands.h"
 #include "client/cli/bank/counter.h"
-#include "client/cli/desk/table_screen.h"
+#include "client/cli/reports/table_screen.h"
 #include "client/lib/ledger_client.h"
 #include "client/support/directory.h"
 

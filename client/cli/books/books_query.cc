@@ -6,7 +6,7 @@
 #include "client/books/invoice_values.h"
 #include "client/support/aliases.h"
 #include "client/support/patience.h"
-#include "client/trade/sell/listing_vat.h"
+#include "client/trade/sell/listing/listing_vat.h"
 
 namespace sanquan::cli {
 namespace {

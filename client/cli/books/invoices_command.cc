@@ -7,7 +7,7 @@
 #include "client/books/workbook_writer.h"
 #include "client/cli/books/books_query.h"
 #include "client/cli/books/commands.h"
-#include "client/cli/desk/table_screen.h"
+#include "client/cli/reports/table_screen.h"
 #include "client/support/read_file.h"
 #include "client/support/reader.h"
 #include "client/support/shell_word.h"

@@ -6,7 +6,7 @@
 #include "client/cli/books/closing_vouchers.h"
 #include "client/cli/books/commands.h"
 #include "client/cli/books/month_page.h"
-#include "client/cli/desk/table_screen.h"
+#include "client/cli/reports/table_screen.h"
 #include "client/support/aliases.h"
 #include "client/support/reader.h"
 #include "client/support/shell_word.h"

@@ -22,7 +22,7 @@
 #include "client/support/reader.h"
 #include "client/support/visible.h"
 #include "client/trade/ledger.h"
-#include "client/trade/sell/listing_vat.h"
+#include "client/trade/sell/listing/listing_vat.h"
 #include "ledger/codec/json_format.h"
 #include "ledger/model/invoice_links.h"
 

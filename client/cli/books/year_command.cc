@@ -7,7 +7,7 @@
 #include "client/books/report_tables.h"
 #include "client/cli/books/commands.h"
 #include "client/cli/books/month_page.h"
-#include "client/cli/desk/table_query.h"
+#include "client/cli/reports/table_query.h"
 #include "client/import/trades/cell_words.h"
 #include "client/support/aliases.h"
 #include "client/support/pages.h"

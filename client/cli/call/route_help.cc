@@ -11,7 +11,7 @@
 #include "client/lib/download_request.h"
 #include "client/lib/ledger_client.h"
 #include "client/lib/route_path.h"
-#include "client/seller/route_guide.h"
+#include "client/seller/apis/route_guide.h"
 #include "client/support/shell_word.h"
 #include "client/support/visible.h"
 #include "client/support/wait_notice.h"

@@ -5,7 +5,7 @@
 
 #include <cerrno>
 
-#include "client/seller/kept_editions.h"
+#include "client/seller/storage/kept_editions.h"
 
 namespace sanquan::cli {
 namespace {

@@ -14,8 +14,8 @@
 #include "client/support/shell_word.h"
 #include "client/support/visible.h"
 #include "client/trade/open_data.h"
+#include "client/trade/sell/listing/tariff.h"
 #include "client/trade/sell/sale_records.h"
-#include "client/trade/sell/tariff.h"
 
 namespace sanquan::cli {
 namespace {

@@ -12,9 +12,9 @@
 #include "client/support/shell_word.h"
 #include "client/support/visible.h"
 #include "client/trade/sell/entrusting_plan.h"
+#include "client/trade/sell/files/series_sale.h"
 #include "client/trade/sell/provision_plan.h"
 #include "client/trade/sell/sale_quotas.h"
-#include "client/trade/sell/series_sale.h"
 
 namespace sanquan::cli {
 namespace {

@@ -6,8 +6,8 @@
 #include <set>
 #include <system_error>
 
-#include "client/seller/kept_editions.h"
-#include "client/seller/served_files.h"
+#include "client/seller/storage/kept_editions.h"
+#include "client/seller/storage/served_files.h"
 #include "ledger/crypto/digest.h"
 
 namespace sanquan::cli {

@@ -8,7 +8,7 @@
 #include "client/support/shell_word.h"
 #include "client/support/site_address.h"
 #include "client/support/visible.h"
-#include "client/trade/sell/tariff.h"
+#include "client/trade/sell/listing/tariff.h"
 #include "ledger/display/time_text.h"
 
 namespace sanquan::cli {

@@ -1,6 +1,6 @@
 #include "client/cli/queries/vat_text.h"
 
-#include "client/trade/sell/tariff.h"
+#include "client/trade/sell/listing/tariff.h"
 
 namespace sanquan::cli {
 

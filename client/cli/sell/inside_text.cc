@@ -5,7 +5,7 @@
 
 #include "client/inspect/inspection_text.h"
 #include "client/support/visible.h"
-#include "client/trade/sell/sale_inspection.h"
+#include "client/trade/sell/files/sale_inspection.h"
 
 namespace sanquan::cli {
 namespace {

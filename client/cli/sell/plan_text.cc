@@ -8,9 +8,9 @@
 #include "client/support/shell_word.h"
 #include "client/support/visible.h"
 #include "client/trade/edition_rows.h"
-#include "client/trade/sell/grant_plan.h"
-#include "client/trade/sell/listing_plan.h"
-#include "client/trade/sell/series_sale.h"
+#include "client/trade/sell/files/series_sale.h"
+#include "client/trade/sell/listing/grant_plan.h"
+#include "client/trade/sell/listing/listing_plan.h"
 #include "ledger/display/time_text.h"
 #include "ledger/model/day_span.h"
 

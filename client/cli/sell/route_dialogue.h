@@ -5,7 +5,7 @@
 #include <vector>
 
 #include "client/cli/shell/command.h"
-#include "client/trade/sell/openapi_sale.h"
+#include "client/trade/sell/api/openapi_sale.h"
 
 namespace sanquan::cli {
 

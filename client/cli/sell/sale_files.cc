@@ -10,9 +10,9 @@
 #include "client/support/directory.h"
 #include "client/support/read_file.h"
 #include "client/support/visible.h"
-#include "client/trade/sell/packed_folder.h"
+#include "client/trade/sell/files/packed_folder.h"
+#include "client/trade/sell/files/series_sale.h"
 #include "client/trade/sell/sale_note.h"
-#include "client/trade/sell/series_sale.h"
 
 namespace sanquan::cli {
 namespace {

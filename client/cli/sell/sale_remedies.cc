@@ -6,7 +6,7 @@
 #include "client/cli/sell/sale_text.h"
 #include "client/support/directory.h"
 #include "client/support/shell_word.h"
-#include "client/trade/sell/series_sale.h"
+#include "client/trade/sell/files/series_sale.h"
 
 namespace sanquan::cli {
 namespace {

@@ -12,8 +12,8 @@
 #include "client/support/error_text.h"
 #include "client/support/shell_word.h"
 #include "client/support/visible.h"
-#include "client/trade/sell/publicity.h"
-#include "client/trade/sell/sealed_offer.h"
+#include "client/trade/sell/files/sealed_offer.h"
+#include "client/trade/sell/listing/publicity.h"
 #include "ledger/codec/json_format.h"
 
 namespace sanquan::cli {

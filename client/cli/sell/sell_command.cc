@@ -21,8 +21,8 @@
 #include "client/support/error_text.h"
 #include "client/support/signing_keys.h"
 #include "client/support/visible.h"
-#include "client/trade/sell/api_sale.h"
-#include "client/trade/sell/sale_inspection.h"
+#include "client/trade/sell/api/api_sale.h"
+#include "client/trade/sell/files/sale_inspection.h"
 #include "client/trade/sell/sale_run.h"
 
 namespace sanquan::cli {

@@ -13,7 +13,7 @@
 #include "client/cli/shell/command.h"
 #include "client/cli/shell/confirm.h"
 #include "client/lib/download_request.h"
-#include "client/seller/kept_editions.h"
+#include "client/seller/storage/kept_editions.h"
 #include "client/trade/publish/cleaning.h"
 #include "client/trade/publish/seller_ledger.h"
 

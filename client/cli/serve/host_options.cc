@@ -1,6 +1,6 @@
 #include "client/cli/serve/host_options.h"
 
-#include "client/seller/served_files.h"
+#include "client/seller/storage/served_files.h"
 #include "client/support/shell_word.h"
 #include "ledger/display/time_text.h"
 

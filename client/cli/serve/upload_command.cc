@@ -6,9 +6,9 @@
 
 #include "client/api/services.h"
 #include "client/cli/serve/commands.h"
-#include "client/seller/fingerprints.h"
-#include "client/seller/kept_editions.h"
-#include "client/seller/samples.h"
+#include "client/seller/storage/fingerprints.h"
+#include "client/seller/storage/kept_editions.h"
+#include "client/seller/storage/samples.h"
 #include "client/support/error_text.h"
 #include "client/support/shell_word.h"
 #include "client/support/visible.h"

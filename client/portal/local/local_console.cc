@@ -3,7 +3,7 @@
 #include "client/portal/local/local_bank.h"
 #include "client/portal/seller_forwarder.h"
 #include "client/portal/site.h"
-#include "client/seller/open_request.h"
+#include "client/seller/delivery/open_request.h"
 #include "client/support/site_address.h"
 
 namespace sanquan::portal {

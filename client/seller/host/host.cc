@@ -7,7 +7,7 @@
 #include <map>
 #include <utility>
 
-#include "client/seller/samples.h"
+#include "client/seller/storage/samples.h"
 
 namespace sanquan::seller {
 namespace {

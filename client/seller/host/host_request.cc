@@ -6,8 +6,8 @@
 
 #include "client/lib/download_request.h"
 #include "client/lib/take_text.h"
-#include "client/seller/kept_editions.h"
-#include "client/seller/samples.h"
+#include "client/seller/storage/kept_editions.h"
+#include "client/seller/storage/samples.h"
 #include "ledger/base/number.h"
 
 namespace sanquan::seller {

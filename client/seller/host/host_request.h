@@ -6,7 +6,7 @@
 #include <cstdint>
 #include <string>
 
-#include "client/seller/uploads.h"
+#include "client/seller/storage/uploads.h"
 #include "client/support/http/request.h"
 
 namespace sanquan::seller {

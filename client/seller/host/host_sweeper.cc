@@ -6,7 +6,7 @@
 #include <condition_variable>
 #include <set>
 
-#include "client/seller/kept_editions.h"
+#include "client/seller/storage/kept_editions.h"
 #include "client/support/open_file.h"
 
 namespace sanquan::seller {

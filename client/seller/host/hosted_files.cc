@@ -7,10 +7,10 @@
 #include <utility>
 
 #include "client/lib/take_text.h"
-#include "client/seller/fingerprints.h"
-#include "client/seller/kept_editions.h"
-#include "client/seller/s3_writing.h"
-#include "client/seller/samples.h"
+#include "client/seller/storage/fingerprints.h"
+#include "client/seller/storage/kept_editions.h"
+#include "client/seller/storage/s3_writing.h"
+#include "client/seller/storage/samples.h"
 #include "client/support/open_file.h"
 #include "client/support/read_file.h"
 #include "client/support/write_file.h"

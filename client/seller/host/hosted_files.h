@@ -17,8 +17,8 @@
 #include <string_view>
 #include <vector>
 
-#include "client/seller/file_shelf.h"
-#include "client/seller/uploads.h"
+#include "client/seller/storage/file_shelf.h"
+#include "client/seller/storage/uploads.h"
 
 namespace sanquan::seller {
 

@@ -7,7 +7,7 @@
 #include <chrono>
 #include <system_error>
 
-#include "client/seller/kept_editions.h"
+#include "client/seller/storage/kept_editions.h"
 
 namespace sanquan::seller {
 namespace {

@@ -6,8 +6,8 @@
 #include <mutex>
 #include <stop_token>
 
-#include "client/seller/file_shelf.h"
 #include "client/seller/sealed/key_releaser.h"
+#include "client/seller/storage/file_shelf.h"
 
 namespace sanquan::seller {
 

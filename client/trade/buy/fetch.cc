@@ -5,7 +5,7 @@
 #include <utility>
 
 #include "client/lib/ledger_client.h"
-#include "client/seller/open_request.h"
+#include "client/seller/delivery/open_request.h"
 #include "client/support/answer.h"
 #include "client/trade/buy/edition_folder.h"
 #include "client/trade/buy/editions.h"

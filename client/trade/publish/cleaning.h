@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-#include "client/seller/kept_editions.h"
+#include "client/seller/storage/kept_editions.h"
 #include "client/support/session.h"
 #include "client/trade/publish/seller_ledger.h"
 #include "client/trade/publish/uploading.h"

@@ -8,7 +8,7 @@
 #include "client/inspect/inspection_text.h"
 #include "client/support/visible.h"
 #include "client/trade/column_changes.h"
-#include "client/trade/sell/file_inspection.h"
+#include "client/trade/sell/files/file_inspection.h"
 
 namespace sanquan::trade {
 namespace {

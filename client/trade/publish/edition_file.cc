@@ -12,10 +12,10 @@
 #include <utility>
 #include <vector>
 
-#include "client/seller/fingerprints.h"
-#include "client/seller/kept_editions.h"
+#include "client/seller/storage/fingerprints.h"
+#include "client/seller/storage/kept_editions.h"
 #include "client/support/visible.h"
-#include "client/trade/sell/packed_folder.h"
+#include "client/trade/sell/files/packed_folder.h"
 
 namespace sanquan::trade {
 namespace {

@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-#include "client/seller/served_files.h"
+#include "client/seller/storage/served_files.h"
 #include "client/support/session.h"
 
 namespace sanquan::trade {

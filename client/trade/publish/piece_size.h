@@ -5,7 +5,7 @@
 #include <chrono>
 #include <cstddef>
 
-#include "client/seller/uploads.h"
+#include "client/seller/storage/uploads.h"
 
 namespace sanquan::trade {
 

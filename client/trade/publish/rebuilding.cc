@@ -10,14 +10,14 @@
 #include <utility>
 
 #include "client/lib/take_text.h"
-#include "client/seller/fingerprints.h"
-#include "client/seller/kept_editions.h"
-#include "client/seller/samples.h"
+#include "client/seller/storage/fingerprints.h"
+#include "client/seller/storage/kept_editions.h"
+#include "client/seller/storage/samples.h"
 #include "client/support/file_digest.h"
 #include "client/support/progress.h"
 #include "client/support/read_file.h"
 #include "client/support/visible.h"
-#include "client/trade/sell/packed_folder.h"
+#include "client/trade/sell/files/packed_folder.h"
 #include "client/trade/sell/sale_note.h"
 #include "ledger/base/text.h"
 

@@ -8,8 +8,8 @@
 #include <utility>
 
 #include "client/lib/ledger_client.h"
-#include "client/seller/served_files.h"
 #include "client/seller/service_keys.h"
+#include "client/seller/storage/served_files.h"
 #include "ledger/crypto/key_address.h"
 
 namespace sanquan::trade {

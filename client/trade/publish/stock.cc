@@ -7,10 +7,10 @@
 #include <utility>
 
 #include "client/lib/download_request.h"
-#include "client/seller/node_meter_ledger.h"
-#include "client/seller/samples.h"
+#include "client/seller/apis/node_meter_ledger.h"
+#include "client/seller/apis/served_apis.h"
 #include "client/seller/sealed/order_key.h"
-#include "client/seller/served_apis.h"
+#include "client/seller/storage/samples.h"
 #include "client/support/progress.h"
 #include "client/trade/sell/sale_records.h"
 #include "ledger/model/meter_messages.h"

@@ -10,8 +10,8 @@
 #include "client/api/services.h"
 #include "client/lib/download_request.h"
 #include "client/lib/ledger_client.h"
-#include "client/seller/fingerprints.h"
-#include "client/seller/uploads.h"
+#include "client/seller/storage/fingerprints.h"
+#include "client/seller/storage/uploads.h"
 #include "client/support/progress.h"
 #include "ledger/codec/strict_json.h"
 

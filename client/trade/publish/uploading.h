@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "client/api/services.h"
-#include "client/seller/served_files.h"
+#include "client/seller/storage/served_files.h"
 #include "client/trade/publish/piece_size.h"
 #include "client/trade/publish/seller_ledger.h"
 #include "client/trade/seller_link.h"

@@ -5,8 +5,8 @@
 
 #include "client/support/answer.h"
 #include "client/support/directory.h"
+#include "client/trade/sell/listing/tariff.h"
 #include "client/trade/sell/provision_plan.h"
-#include "client/trade/sell/tariff.h"
 #include "ledger/base/amount.h"
 #include "ledger/display/time_text.h"
 #include "ledger/model/asset_code.h"

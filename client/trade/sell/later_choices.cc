@@ -6,12 +6,12 @@
 #include <utility>
 
 #include "client/lib/ledger_client.h"
-#include "client/seller/kept_editions.h"
-#include "client/trade/sell/api_sale.h"
-#include "client/trade/sell/grant_plan.h"
-#include "client/trade/sell/listing_plan.h"
-#include "client/trade/sell/listing_vat.h"
-#include "client/trade/sell/series_sale.h"
+#include "client/seller/storage/kept_editions.h"
+#include "client/trade/sell/api/api_sale.h"
+#include "client/trade/sell/files/series_sale.h"
+#include "client/trade/sell/listing/grant_plan.h"
+#include "client/trade/sell/listing/listing_plan.h"
+#include "client/trade/sell/listing/listing_vat.h"
 #include "ledger/model/asset_code.h"
 
 namespace sanquan::trade {

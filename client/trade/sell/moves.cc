@@ -3,19 +3,19 @@
 #include <algorithm>
 #include <utility>
 
-#include "client/trade/sell/desensitising.h"
+#include "client/trade/sell/api/route_review.h"
 #include "client/trade/sell/entrusting_plan.h"
-#include "client/trade/sell/grant_plan.h"
-#include "client/trade/sell/listing_choice.h"
-#include "client/trade/sell/listing_plan.h"
-#include "client/trade/sell/listing_vat.h"
+#include "client/trade/sell/files/desensitising.h"
+#include "client/trade/sell/files/sale_inspection.h"
+#include "client/trade/sell/files/sealed_offer.h"
+#include "client/trade/sell/files/series_sale.h"
+#include "client/trade/sell/listing/grant_plan.h"
+#include "client/trade/sell/listing/listing_choice.h"
+#include "client/trade/sell/listing/listing_plan.h"
+#include "client/trade/sell/listing/listing_vat.h"
+#include "client/trade/sell/listing/publicity.h"
 #include "client/trade/sell/product_sale.h"
 #include "client/trade/sell/provision_plan.h"
-#include "client/trade/sell/publicity.h"
-#include "client/trade/sell/route_review.h"
-#include "client/trade/sell/sale_inspection.h"
-#include "client/trade/sell/sealed_offer.h"
-#include "client/trade/sell/series_sale.h"
 #include "ledger/model/provision.h"
 
 namespace sanquan::trade {

@@ -11,10 +11,10 @@
 #include "client/import/catalogues/text.h"
 #include "client/support/answer.h"
 #include "client/trade/sell/entrusting_plan.h"
-#include "client/trade/sell/publicity.h"
+#include "client/trade/sell/files/series_sale.h"
+#include "client/trade/sell/listing/publicity.h"
 #include "client/trade/sell/sale_records.h"
 #include "client/trade/sell/sale_terms.h"
-#include "client/trade/sell/series_sale.h"
 #include "ledger/model/provision.h"
 
 namespace sanquan::trade {

@@ -12,9 +12,9 @@
 #include <string>
 #include <vector>
 
-#include "client/seller/route_guide.h"
-#include "client/seller/served_apis.h"
-#include "client/seller/served_files.h"
+#include "client/seller/apis/route_guide.h"
+#include "client/seller/apis/served_apis.h"
+#include "client/seller/storage/served_files.h"
 #include "client/support/session.h"
 #include "client/trade/sell/sale_options.h"
 #include "client/trade/sell/sale_way.h"

@@ -8,16 +8,16 @@
 #include <string_view>
 #include <utility>
 
-#include "client/seller/fingerprints.h"
-#include "client/seller/samples.h"
+#include "client/seller/storage/fingerprints.h"
+#include "client/seller/storage/samples.h"
 #include "client/support/answer.h"
 #include "client/support/open_file.h"
 #include "client/support/read_file.h"
 #include "client/support/write_file.h"
-#include "client/trade/sell/api_sale.h"
-#include "client/trade/sell/packed_folder.h"
+#include "client/trade/sell/api/api_sale.h"
+#include "client/trade/sell/files/packed_folder.h"
+#include "client/trade/sell/files/series_sale.h"
 #include "client/trade/sell/sale_quotas.h"
-#include "client/trade/sell/series_sale.h"
 #include "ledger/codec/strict_json.h"
 #include "ledger/crypto/digest.h"
 

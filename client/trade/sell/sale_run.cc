@@ -11,20 +11,20 @@
 #include <vector>
 
 #include "client/support/patience.h"
-#include "client/trade/sell/api_sale.h"
-#include "client/trade/sell/grant_plan.h"
+#include "client/trade/sell/api/api_sale.h"
+#include "client/trade/sell/api/route_probe.h"
+#include "client/trade/sell/api/route_review.h"
+#include "client/trade/sell/files/sale_inspection.h"
+#include "client/trade/sell/files/series_sale.h"
 #include "client/trade/sell/later_choices.h"
+#include "client/trade/sell/listing/grant_plan.h"
 #include "client/trade/sell/moves.h"
 #include "client/trade/sell/provision_plan.h"
-#include "client/trade/sell/route_probe.h"
-#include "client/trade/sell/route_review.h"
-#include "client/trade/sell/sale_inspection.h"
 #include "client/trade/sell/sale_note.h"
 #include "client/trade/sell/sale_quotas.h"
 #include "client/trade/sell/sale_records.h"
 #include "client/trade/sell/sale_terms.h"
 #include "client/trade/sell/selling.h"
-#include "client/trade/sell/series_sale.h"
 
 namespace sanquan::trade {
 namespace {

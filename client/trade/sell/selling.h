@@ -11,10 +11,10 @@
 #include "client/support/progress.h"
 #include "client/support/time_source.h"
 #include "client/trade/ledger.h"
+#include "client/trade/sell/listing/tariff.h"
 #include "client/trade/sell/moves.h"
 #include "client/trade/sell/sale.h"
 #include "client/trade/sell/seller_market.h"
-#include "client/trade/sell/tariff.h"
 
 namespace sanquan::trade {
 

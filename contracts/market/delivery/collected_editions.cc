@@ -13,8 +13,8 @@
 #include "contracts/policy/dates.h"
 #include "contracts/policy/provision.h"
 #include "contracts/rights/asset_records.h"
-#include "contracts/rights/calendar.h"
-#include "contracts/rights/editions.h"
+#include "contracts/rights/editions/calendar.h"
+#include "contracts/rights/editions/editions.h"
 
 namespace sanquan::contracts {
 namespace {

@@ -7,9 +7,9 @@
 #include "contracts/market/listings/plans.h"
 #include "contracts/market/orders/fixed_terms.h"
 #include "contracts/market/orders/holding.h"
-#include "contracts/rights/calendar.h"
-#include "contracts/rights/clock.h"
-#include "contracts/rights/editions.h"
+#include "contracts/rights/editions/calendar.h"
+#include "contracts/rights/editions/editions.h"
+#include "contracts/rights/stops/clock.h"
 
 namespace sanquan::contracts {
 namespace {

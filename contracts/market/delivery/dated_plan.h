@@ -15,7 +15,7 @@
 
 #include "contracts/core/contract.h"
 #include "contracts/core/records.h"
-#include "contracts/rights/stops.h"
+#include "contracts/rights/stops/stops.h"
 #include "ledger/codec/edition.pb.h"
 #include "ledger/codec/holding.pb.h"
 #include "ledger/codec/state_market.pb.h"

@@ -6,9 +6,9 @@
 #include "contracts/market/market_rules.h"
 #include "contracts/market/orders/order_terms.h"
 #include "contracts/market/ownership/ownership_orders.h"
-#include "contracts/rights/content_verdicts.h"
-#include "contracts/rights/earlier_content.h"
-#include "contracts/rights/reservation.h"
+#include "contracts/rights/content/content_verdicts.h"
+#include "contracts/rights/editions/earlier_content.h"
+#include "contracts/rights/grants/reservation.h"
 #include "contracts/rights/revision.h"
 #include "ledger/model/state_keys.h"
 

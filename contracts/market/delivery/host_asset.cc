@@ -4,7 +4,7 @@
 #include "contracts/core/operations.h"
 #include "contracts/core/records.h"
 #include "contracts/gate/hosting.h"
-#include "contracts/rights/delivery_stops.h"
+#include "contracts/rights/stops/delivery_stops.h"
 #include "ledger/model/hosting_keys.h"
 
 namespace sanquan::contracts {

@@ -17,9 +17,9 @@
 #include "contracts/market/orders/holding.h"
 #include "contracts/market/ownership/ownership_orders.h"
 #include "contracts/money/deposit_records.h"
-#include "contracts/rights/calendar.h"
-#include "contracts/rights/earlier_content.h"
-#include "contracts/rights/editions.h"
+#include "contracts/rights/editions/calendar.h"
+#include "contracts/rights/editions/earlier_content.h"
+#include "contracts/rights/editions/editions.h"
 
 namespace sanquan::contracts {
 namespace {

@@ -16,7 +16,7 @@
 #include "contracts/core/contract.h"
 #include "contracts/market/delivery/dated_plan.h"
 #include "contracts/market/deposits/weeks.h"
-#include "contracts/rights/stops.h"
+#include "contracts/rights/stops/stops.h"
 #include "ledger/codec/edition.pb.h"
 #include "ledger/codec/state_market.pb.h"
 

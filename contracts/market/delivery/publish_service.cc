@@ -5,7 +5,7 @@
 #include "contracts/core/records.h"
 #include "contracts/gate/hosting.h"
 #include "contracts/governance/nodes.h"
-#include "contracts/rights/delivery_stops.h"
+#include "contracts/rights/stops/delivery_stops.h"
 #include "ledger/model/delivery_keys.h"
 
 namespace sanquan::contracts {

@@ -9,7 +9,7 @@
 #include "contracts/market/delivery/collected_editions.h"
 #include "contracts/rights/asset_records.h"
 #include "contracts/rights/asset_rules.h"
-#include "contracts/rights/content_verdicts.h"
+#include "contracts/rights/content/content_verdicts.h"
 #include "ledger/codec/state_market.pb.h"
 
 namespace sanquan::contracts {

@@ -8,7 +8,7 @@
 #include "contracts/gate/hosting.h"
 #include "contracts/rights/asset_records.h"
 #include "contracts/rights/asset_rules.h"
-#include "contracts/rights/delivery_stops.h"
+#include "contracts/rights/stops/delivery_stops.h"
 #include "ledger/model/edition_keys.h"
 #include "ledger/model/state_keys.h"
 

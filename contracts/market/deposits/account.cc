@@ -15,10 +15,10 @@
 #include "contracts/market/orders/fixed_terms.h"
 #include "contracts/market/orders/holding.h"
 #include "contracts/money/deposit_records.h"
-#include "contracts/rights/calendar.h"
-#include "contracts/rights/clock.h"
-#include "contracts/rights/delivery_stops.h"
-#include "contracts/rights/editions.h"
+#include "contracts/rights/editions/calendar.h"
+#include "contracts/rights/editions/editions.h"
+#include "contracts/rights/stops/clock.h"
+#include "contracts/rights/stops/delivery_stops.h"
 #include "ledger/model/state_keys.h"
 
 namespace sanquan::contracts {

@@ -24,7 +24,7 @@
 #include <cstdint>
 
 #include "contracts/core/contract.h"
-#include "contracts/rights/stops.h"
+#include "contracts/rights/stops/stops.h"
 #include "ledger/base/amount.h"
 #include "ledger/codec/holding.pb.h"
 #include "ledger/codec/state_market.pb.h"

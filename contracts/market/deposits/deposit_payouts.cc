@@ -11,7 +11,7 @@
 #include "contracts/market/market_rules.h"
 #include "contracts/money/balances.h"
 #include "contracts/money/deposit_records.h"
-#include "contracts/rights/split.h"
+#include "contracts/rights/revenue/split.h"
 #include "ledger/codec/holding.pb.h"
 #include "ledger/model/escrow_keys.h"
 #include "ledger/model/holding_keys.h"

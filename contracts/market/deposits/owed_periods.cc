@@ -11,9 +11,9 @@
 #include "contracts/market/deposits/account.h"
 #include "contracts/market/orders/fixed_terms.h"
 #include "contracts/market/orders/holding.h"
-#include "contracts/rights/calendar.h"
-#include "contracts/rights/editions.h"
-#include "contracts/rights/trivial_content.h"
+#include "contracts/rights/content/trivial_content.h"
+#include "contracts/rights/editions/calendar.h"
+#include "contracts/rights/editions/editions.h"
 
 namespace sanquan::contracts {
 namespace {

@@ -13,7 +13,7 @@
 
 #include "contracts/core/contract.h"
 #include "contracts/market/deposits/weeks.h"
-#include "contracts/rights/stops.h"
+#include "contracts/rights/stops/stops.h"
 #include "ledger/codec/state_market.pb.h"
 
 namespace sanquan::contracts {

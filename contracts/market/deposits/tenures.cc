@@ -11,7 +11,7 @@
 #include "contracts/market/deposits/escrow.h"
 #include "contracts/market/listings/fair_split.h"
 #include "contracts/money/deposit_records.h"
-#include "contracts/rights/succession.h"
+#include "contracts/rights/editions/succession.h"
 
 namespace sanquan::contracts {
 namespace {

@@ -9,7 +9,7 @@
 #pragma once
 
 #include "contracts/core/contract.h"
-#include "contracts/rights/split.h"
+#include "contracts/rights/revenue/split.h"
 
 namespace sanquan::contracts {
 

@@ -3,7 +3,7 @@
 // sets its length. Pure.
 //
 // The week begins once the edition is published and the order is settled. The licence's expiry does
-// not shorten it. A "bar" pauses it: a stop of the licence (rights/clock.h), a stop of the
+// not shorten it. A "bar" pauses it: a stop of the licence (rights/stops/clock.h), a stop of the
 // edition's content, or a server that is withdrawn or marked "undeliverable" while no owner serves
 // instead.
 //
@@ -15,7 +15,7 @@
 
 #include "contracts/core/contract.h"
 #include "contracts/core/records.h"
-#include "contracts/rights/stops.h"
+#include "contracts/rights/stops/stops.h"
 #include "ledger/codec/edition.pb.h"
 #include "ledger/codec/holding.pb.h"
 #include "ledger/codec/state_market.pb.h"

@@ -9,7 +9,7 @@
 #include "contracts/market/disputes/dispute_steps.h"
 #include "contracts/market/disputes/disputes.h"
 #include "contracts/market/market_rules.h"
-#include "contracts/rights/stops.h"
+#include "contracts/rights/stops/stops.h"
 #include "ledger/model/state_keys.h"
 
 namespace sanquan::contracts {

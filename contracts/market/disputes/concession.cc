@@ -13,7 +13,7 @@
 #include "contracts/market/market_rules.h"
 #include "contracts/money/balances.h"
 #include "contracts/money/deposit_records.h"
-#include "contracts/rights/succession.h"
+#include "contracts/rights/editions/succession.h"
 
 namespace sanquan::contracts {
 namespace {

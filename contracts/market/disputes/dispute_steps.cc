@@ -20,9 +20,9 @@
 #include "contracts/market/market_rules.h"
 #include "contracts/market/orders/stranded_orders.h"
 #include "contracts/policy/statements.h"
+#include "contracts/rights/editions/succession.h"
 #include "contracts/rights/sources.h"
-#include "contracts/rights/stops.h"
-#include "contracts/rights/succession.h"
+#include "contracts/rights/stops/stops.h"
 #include "ledger/model/state_keys.h"
 
 namespace sanquan::contracts {

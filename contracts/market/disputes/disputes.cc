@@ -13,7 +13,7 @@
 #include "contracts/market/market_rules.h"
 #include "contracts/money/deposit_records.h"
 #include "contracts/policy/thresholds.h"
-#include "contracts/rights/stops.h"
+#include "contracts/rights/stops/stops.h"
 #include "ledger/model/escrow_keys.h"
 #include "ledger/model/state_keys.h"
 

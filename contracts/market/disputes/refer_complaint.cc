@@ -6,7 +6,7 @@
 #include "contracts/market/disputes/arbiters.h"
 #include "contracts/market/disputes/disputes.h"
 #include "contracts/market/market_rules.h"
-#include "contracts/rights/stops.h"
+#include "contracts/rights/stops/stops.h"
 #include "ledger/model/escrow_keys.h"
 
 namespace sanquan::contracts {

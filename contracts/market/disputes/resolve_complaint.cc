@@ -14,8 +14,8 @@
 #include "contracts/market/disputes/concession.h"
 #include "contracts/market/disputes/disputes.h"
 #include "contracts/market/market_rules.h"
-#include "contracts/rights/price_setters.h"
-#include "contracts/rights/succession.h"
+#include "contracts/rights/editions/succession.h"
+#include "contracts/rights/revenue/price_setters.h"
 #include "ledger/model/escrow_keys.h"
 
 namespace sanquan::contracts {

@@ -8,8 +8,8 @@
 #include "contracts/core/records.h"
 #include "contracts/market/ownership/ownership_orders.h"
 #include "contracts/odrl/odrl.h"
-#include "contracts/rights/dues.h"
-#include "contracts/rights/minority.h"
+#include "contracts/rights/revenue/dues.h"
+#include "contracts/rights/revenue/minority.h"
 #include "ledger/model/delivery_keys.h"
 #include "ledger/model/split_keys.h"
 

@@ -10,7 +10,7 @@
 #include <string>
 
 #include "contracts/core/contract.h"
-#include "contracts/rights/split.h"
+#include "contracts/rights/revenue/split.h"
 #include "ledger/codec/operations_market.pb.h"
 
 namespace sanquan::contracts {

@@ -10,7 +10,7 @@
 #include "contracts/core/records.h"
 #include "contracts/market/market_rules.h"
 #include "contracts/odrl/odrl.h"
-#include "contracts/rights/editions.h"
+#include "contracts/rights/editions/editions.h"
 #include "ledger/codec/state_party.pb.h"
 #include "ledger/model/holding_keys.h"
 #include "ledger/model/state_keys.h"

@@ -15,7 +15,7 @@
 #include "contracts/market/meters/meter_split.h"
 #include "contracts/market/meters/meters.h"
 #include "contracts/money/meter_records.h"
-#include "contracts/rights/use_payment.h"
+#include "contracts/rights/revenue/use_payment.h"
 #include "ledger/model/meter_messages.h"
 #include "ledger/model/state_keys.h"
 #include "ledger/model/wire_keys.h"

@@ -12,7 +12,7 @@
 
 #include <string>
 
-#include "contracts/rights/split.h"
+#include "contracts/rights/revenue/split.h"
 #include "ledger/codec/calls.pb.h"
 #include "ledger/codec/state_asset.pb.h"
 

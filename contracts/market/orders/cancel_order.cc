@@ -11,7 +11,7 @@
 #include "contracts/market/ownership/ownership_orders.h"
 #include "contracts/rights/asset_records.h"
 #include "contracts/rights/asset_rules.h"
-#include "contracts/rights/paid.h"
+#include "contracts/rights/grants/paid.h"
 #include "ledger/base/limits.h"
 #include "ledger/model/state_keys.h"
 

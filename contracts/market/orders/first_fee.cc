@@ -3,8 +3,8 @@
 #include "contracts/core/checks.h"
 #include "contracts/core/records.h"
 #include "contracts/odrl/odrl_usable.h"
-#include "contracts/rights/paid.h"
-#include "contracts/rights/split.h"
+#include "contracts/rights/grants/paid.h"
+#include "contracts/rights/revenue/split.h"
 #include "ledger/model/delivery_keys.h"
 
 namespace sanquan::contracts {

@@ -1,6 +1,6 @@
 // Lets an order prepay its first download, when the listing charges a fee for each use. The fee
 // then waits in escrow while the buyer inspects the data. It buys only that download, so it does
-// not make a free licence a paid one (rights/paid.h). Pure.
+// not make a free licence a paid one (rights/grants/paid.h). Pure.
 //
 // Example: a listing costs 100 fen, and 500 for each use. An order for 600 fen pays for the licence
 // and the first download.

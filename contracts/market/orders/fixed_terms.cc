@@ -12,8 +12,8 @@
 #include "contracts/money/deposit_records.h"
 #include "contracts/money/meter_records.h"
 #include "contracts/money/vat.h"
-#include "contracts/rights/calendar.h"
-#include "contracts/rights/editions.h"
+#include "contracts/rights/editions/calendar.h"
+#include "contracts/rights/editions/editions.h"
 #include "ledger/model/holding_keys.h"
 
 namespace sanquan::contracts {

@@ -10,7 +10,7 @@
 #include "contracts/market/orders/fixed_terms.h"
 #include "contracts/market/orders/holding.h"
 #include "contracts/money/deposit_records.h"
-#include "contracts/rights/clock.h"
+#include "contracts/rights/stops/clock.h"
 #include "ledger/model/holding_keys.h"
 
 namespace sanquan::contracts {

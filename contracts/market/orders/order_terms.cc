@@ -6,7 +6,7 @@
 #include "contracts/core/explain.h"
 #include "contracts/core/rules.h"
 #include "contracts/rights/asset_records.h"
-#include "contracts/rights/content_verdicts.h"
+#include "contracts/rights/content/content_verdicts.h"
 #include "ledger/codec/holding.pb.h"
 #include "ledger/model/holding_keys.h"
 

@@ -13,7 +13,7 @@
 #include "contracts/rights/asset_life_cycle.h"
 #include "contracts/rights/asset_records.h"
 #include "contracts/rights/sources.h"
-#include "contracts/rights/stops.h"
+#include "contracts/rights/stops/stops.h"
 #include "ledger/codec/state_payment.pb.h"
 #include "ledger/model/payment_keys.h"
 

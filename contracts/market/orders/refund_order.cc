@@ -16,7 +16,7 @@
 #include "contracts/market/orders/refunds.h"
 #include "contracts/money/balances.h"
 #include "contracts/money/deposit_records.h"
-#include "contracts/rights/split.h"
+#include "contracts/rights/revenue/split.h"
 #include "ledger/base/limits.h"
 #include "ledger/model/holding_keys.h"
 

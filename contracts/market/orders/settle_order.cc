@@ -22,10 +22,10 @@
 #include "contracts/money/balances.h"
 #include "contracts/rights/asset_records.h"
 #include "contracts/rights/asset_rules.h"
-#include "contracts/rights/clock.h"
-#include "contracts/rights/grants.h"
-#include "contracts/rights/reservation.h"
-#include "contracts/rights/stops.h"
+#include "contracts/rights/grants/grants.h"
+#include "contracts/rights/grants/reservation.h"
+#include "contracts/rights/stops/clock.h"
+#include "contracts/rights/stops/stops.h"
 #include "ledger/model/state_keys.h"
 
 namespace sanquan::contracts {

@@ -12,7 +12,7 @@
 #include "contracts/market/orders/price_hold.h"
 #include "contracts/rights/asset_records.h"
 #include "contracts/rights/asset_rules.h"
-#include "contracts/rights/stops.h"
+#include "contracts/rights/stops/stops.h"
 #include "ledger/model/asset_code.h"
 
 namespace sanquan::contracts {

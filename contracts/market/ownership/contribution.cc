@@ -14,7 +14,7 @@
 #include "contracts/rights/asset_records.h"
 #include "contracts/rights/asset_rules.h"
 #include "contracts/rights/channels.h"
-#include "contracts/rights/grants.h"
+#include "contracts/rights/grants/grants.h"
 #include "contracts/rights/majority.h"
 #include "ledger/model/asset_code.h"
 #include "ledger/model/policy_keys.h"

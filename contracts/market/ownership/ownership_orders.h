@@ -22,7 +22,7 @@ Bytes reserve_key(const wire::AssetRecord& asset);
 Shared<wire::OrderRecord> reserving_order(const ReadView& view, const wire::AssetRecord& asset);
 
 // Returns a value that changes if the sale's signers pledge the asset to a product, or take away a
-// source that they were to pledge (rights/pledges.h).
+// source that they were to pledge (rights/grants/pledges.h).
 Bytes state_of_pledges(const ReadView& view, const Context& context, const std::string& code,
                        const std::set<std::string>& signers);
 

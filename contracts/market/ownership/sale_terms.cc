@@ -8,8 +8,8 @@
 #include "contracts/core/rules.h"
 #include "contracts/money/balances.h"
 #include "contracts/rights/asset_records.h"
-#include "contracts/rights/grant_chain.h"
-#include "contracts/rights/pledges.h"
+#include "contracts/rights/grants/grant_chain.h"
+#include "contracts/rights/grants/pledges.h"
 #include "ledger/crypto/digest.h"
 
 namespace sanquan::contracts {

@@ -15,7 +15,7 @@ namespace sanquan::contracts {
 struct SaleTerms {
     Bytes content;
     Bytes
-        grants;  // changes with every grant, delivery, new content and new licence of a source, and as rights/pledges.h says
+        grants;  // changes with every grant, delivery, new content and new licence of a source, and as rights/grants/pledges.h says
 };
 // The asset must exist. With a `buyer`, the terms leave out what was pledged to that buyer alone.
 SaleTerms sale_terms(const ReadView& view, const Chain& chain, const std::string& code,

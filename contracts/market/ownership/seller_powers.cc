@@ -4,7 +4,7 @@
 
 #include "contracts/core/records.h"
 #include "contracts/core/rules.h"
-#include "contracts/rights/grant_chain.h"
+#include "contracts/rights/grants/grant_chain.h"
 #include "ledger/base/amount.h"
 #include "ledger/model/state_keys.h"
 

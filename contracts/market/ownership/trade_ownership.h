@@ -4,7 +4,7 @@
 #include <vector>
 
 #include "contracts/core/contract.h"
-#include "contracts/rights/split.h"
+#include "contracts/rights/revenue/split.h"
 #include "ledger/codec/operations_market.pb.h"
 #include "ledger/codec/state_asset.pb.h"
 

@@ -18,9 +18,9 @@
 #include "contracts/rights/asset_records.h"
 #include "contracts/rights/asset_rules.h"
 #include "contracts/rights/channels.h"
-#include "contracts/rights/dues.h"
-#include "contracts/rights/split.h"
-#include "contracts/rights/standing.h"
+#include "contracts/rights/revenue/dues.h"
+#include "contracts/rights/revenue/split.h"
+#include "contracts/rights/stops/standing.h"
 
 namespace sanquan::contracts {
 namespace {

@@ -5,8 +5,8 @@
 
 #include "ledger/base/text.h"
 #include "ledger/codec/json_format.h"
-#include "node/gateway/views/asset_access.h"
-#include "node/gateway/views/effective_status.h"
+#include "node/gateway/access/asset_access.h"
+#include "node/gateway/views/assets/effective_status.h"
 #include "node/gateway/views/listing.h"
 #include "node/index/search_words.h"
 

@@ -1,7 +1,7 @@
 // Turns a request for assets into a search, and its hits into a page. Gateway threads.
 #pragma once
 
-#include "node/gateway/views/viewer.h"
+#include "node/gateway/access/viewer.h"
 #include "node/index/indexes.h"
 
 namespace sanquan::node {

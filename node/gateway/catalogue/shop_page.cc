@@ -14,10 +14,10 @@
 #include "ledger/model/asset_code.h"
 #include "ledger/model/state_keys.h"
 #include "node/gateway/catalogue/search_page.h"
-#include "node/gateway/views/effective_status.h"
+#include "node/gateway/views/assets/effective_status.h"
+#include "node/gateway/views/assets/provision_view.h"
 #include "node/gateway/views/listing.h"
-#include "node/gateway/views/listing_about.h"
-#include "node/gateway/views/provision_view.h"
+#include "node/gateway/views/market/listing_about.h"
 #include "node/gateway/views/split_at.h"
 
 namespace sanquan::node {

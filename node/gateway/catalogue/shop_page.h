@@ -1,7 +1,7 @@
 // The shop: the listings that can be ordered now, filtered and sorted. Gateway threads.
 #pragma once
 
-#include "node/gateway/views/viewer.h"
+#include "node/gateway/access/viewer.h"
 #include "node/index/indexes.h"
 
 namespace sanquan::node {

@@ -8,17 +8,17 @@
 #include "contracts/parties/delivery_keys.h"
 #include "contracts/parties/key_records.h"
 #include "contracts/policy/provision.h"
-#include "contracts/rights/rights_query.h"
+#include "contracts/rights/grants/rights_query.h"
 #include "ledger/base/number.h"
 #include "ledger/codec/json_format.h"
 #include "ledger/model/delivery_keys.h"
 #include "ledger/model/hosting_keys.h"
 #include "ledger/model/organisation_id.h"
+#include "node/gateway/access/present_time.h"
 #include "node/gateway/routes/routes.h"
-#include "node/gateway/views/api_routes_view.h"
-#include "node/gateway/views/meter_view.h"
-#include "node/gateway/views/present_time.h"
-#include "node/gateway/views/sealed_view.h"
+#include "node/gateway/views/assets/api_routes_view.h"
+#include "node/gateway/views/market/meter_view.h"
+#include "node/gateway/views/market/sealed_view.h"
 
 namespace sanquan::node {
 namespace {

@@ -5,10 +5,10 @@
 #include <map>
 #include <utility>
 
-#include "node/gateway/views/alert_access.h"
-#include "node/gateway/views/journal_page.h"
+#include "node/gateway/access/alert_access.h"
 #include "node/gateway/views/listing.h"
-#include "node/gateway/views/table_answer.h"
+#include "node/gateway/views/tables/journal_page.h"
+#include "node/gateway/views/tables/table_answer.h"
 #include "node/reports/alerts/cases.h"
 #include "node/reports/figures.h"
 

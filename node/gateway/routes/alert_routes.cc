@@ -2,12 +2,12 @@
 #include <algorithm>
 #include <set>
 
+#include "node/gateway/access/alert_access.h"
 #include "node/gateway/routes/alert_case_routes.h"
 #include "node/gateway/routes/routes.h"
 #include "node/gateway/routes/year_routes.h"
-#include "node/gateway/views/alert_access.h"
 #include "node/gateway/views/listing.h"
-#include "node/gateway/views/table_answer.h"
+#include "node/gateway/views/tables/table_answer.h"
 
 namespace sanquan::node {
 namespace {

@@ -3,7 +3,7 @@
 #include <utility>
 
 #include "node/gateway/routes/routes.h"
-#include "node/gateway/views/books_page.h"
+#include "node/gateway/views/tables/books_page.h"
 
 namespace sanquan::node {
 

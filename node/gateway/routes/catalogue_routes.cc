@@ -10,11 +10,11 @@
 #include "ledger/codec/state_party.pb.h"
 #include "ledger/model/asset_code.h"
 #include "ledger/model/state_keys.h"
+#include "node/gateway/access/asset_access.h"
 #include "node/gateway/catalogue/dcat.h"
 #include "node/gateway/routes/routes.h"
-#include "node/gateway/views/asset_access.h"
+#include "node/gateway/views/assets/provision_view.h"
 #include "node/gateway/views/listing.h"
-#include "node/gateway/views/provision_view.h"
 #include "node/index/candidates.h"
 
 namespace sanquan::node {

@@ -11,10 +11,10 @@
 
 #include "ledger/codec/json_format.h"
 #include "ledger/model/state_record.h"
+#include "node/gateway/access/record_access.h"
 #include "node/gateway/routes/routes.h"
 #include "node/gateway/views/listing.h"
 #include "node/gateway/views/period.h"
-#include "node/gateway/views/record_access.h"
 
 namespace sanquan::node {
 namespace {

@@ -5,19 +5,19 @@
 #include <utility>
 #include <vector>
 
-#include "contracts/rights/rights_query.h"
+#include "contracts/rights/grants/rights_query.h"
 #include "ledger/model/asset_code.h"
 #include "ledger/model/organisation_id.h"
 #include "ledger/model/state_keys.h"
 #include "ledger/state/read_cache.h"
+#include "node/gateway/access/asset_access.h"
+#include "node/gateway/access/host_access.h"
+#include "node/gateway/access/own_candidates.h"
+#include "node/gateway/access/present_time.h"
 #include "node/gateway/routes/routes.h"
-#include "node/gateway/views/asset_access.h"
-#include "node/gateway/views/holding_view.h"
-#include "node/gateway/views/host_access.h"
 #include "node/gateway/views/listing.h"
-#include "node/gateway/views/own_candidates.h"
-#include "node/gateway/views/present_time.h"
-#include "node/gateway/views/renewal_view.h"
+#include "node/gateway/views/market/holding_view.h"
+#include "node/gateway/views/market/renewal_view.h"
 
 namespace sanquan::node {
 namespace {

@@ -2,15 +2,15 @@
 #include <boost/json/object.hpp>
 
 #include "ledger/base/number.h"
+#include "node/gateway/access/reader_rows.h"
+#include "node/gateway/access/visible_journal.h"
 #include "node/gateway/routes/routes.h"
-#include "node/gateway/views/books_page.h"
 #include "node/gateway/views/history_gap.h"
-#include "node/gateway/views/journal_page.h"
 #include "node/gateway/views/listing.h"
-#include "node/gateway/views/reader_rows.h"
-#include "node/gateway/views/referenced_journal.h"
+#include "node/gateway/views/market/referenced_journal.h"
+#include "node/gateway/views/tables/books_page.h"
+#include "node/gateway/views/tables/journal_page.h"
 #include "node/gateway/views/team_view.h"
-#include "node/gateway/views/visible_journal.h"
 
 namespace sanquan::node {
 namespace {

@@ -14,9 +14,9 @@
 #include "ledger/codec/transaction.pb.h"
 #include "ledger/crypto/digest.h"
 #include "ledger/model/state_keys.h"
+#include "node/gateway/access/record_access.h"
 #include "node/gateway/routes/routes.h"
 #include "node/gateway/views/listing.h"
-#include "node/gateway/views/record_access.h"
 #include "node/index/candidates.h"
 #include "node/index/subjects.h"
 

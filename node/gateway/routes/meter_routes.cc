@@ -4,10 +4,10 @@
 
 #include "contracts/core/records.h"
 #include "ledger/model/meter_keys.h"
+#include "node/gateway/access/record_access.h"
 #include "node/gateway/routes/routes.h"
 #include "node/gateway/views/listing.h"
-#include "node/gateway/views/meter_view.h"
-#include "node/gateway/views/record_access.h"
+#include "node/gateway/views/market/meter_view.h"
 
 namespace sanquan::node {
 namespace {

@@ -5,12 +5,12 @@
 #include <utility>
 
 #include "contracts/gate/hosting.h"
-#include "contracts/rights/rights_query.h"
+#include "contracts/rights/grants/rights_query.h"
 #include "ledger/base/number.h"
 #include "ledger/codec/json_format.h"
+#include "node/gateway/access/present_time.h"
 #include "node/gateway/routes/routes.h"
-#include "node/gateway/views/open_file.h"
-#include "node/gateway/views/present_time.h"
+#include "node/gateway/views/assets/open_file.h"
 
 namespace sanquan::node {
 namespace {

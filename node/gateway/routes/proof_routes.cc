@@ -3,12 +3,12 @@
 #include "ledger/codec/canonical.h"
 #include "ledger/codec/proof.pb.h"
 #include "ledger/proof/voucher.h"
+#include "node/gateway/access/proof_access.h"
+#include "node/gateway/access/record_access.h"
 #include "node/gateway/routes/routes.h"
 #include "node/gateway/views/history_entry.h"
 #include "node/gateway/views/history_gap.h"
-#include "node/gateway/views/proof_access.h"
-#include "node/gateway/views/record_access.h"
-#include "node/gateway/views/trade_prover.h"
+#include "node/gateway/views/market/trade_prover.h"
 #include "node/gateway/views/transaction_view.h"
 
 namespace sanquan::node {

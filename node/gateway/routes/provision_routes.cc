@@ -13,11 +13,11 @@
 #include "contracts/rights/asset_rules.h"
 #include "ledger/base/number.h"
 #include "ledger/model/asset_code.h"
+#include "node/gateway/access/asset_access.h"
 #include "node/gateway/routes/routes.h"
-#include "node/gateway/views/asset_access.h"
-#include "node/gateway/views/entrusting_view.h"
+#include "node/gateway/views/assets/entrusting_view.h"
+#include "node/gateway/views/assets/provision_view.h"
 #include "node/gateway/views/listing.h"
-#include "node/gateway/views/provision_view.h"
 #include "node/gateway/views/split_at.h"
 
 namespace sanquan::node {

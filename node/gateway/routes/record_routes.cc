@@ -2,17 +2,17 @@
 #include <boost/json/object.hpp>
 
 #include "contracts/agreements/agreement_rules.h"
-#include "contracts/rights/rights_query.h"
+#include "contracts/rights/grants/rights_query.h"
 #include "ledger/base/limits.h"
 #include "ledger/codec/json_format.h"
 #include "ledger/model/state_record.h"
+#include "node/gateway/access/bank_records.h"
+#include "node/gateway/access/own_candidates.h"
+#include "node/gateway/access/record_access.h"
 #include "node/gateway/routes/routes.h"
-#include "node/gateway/views/agreed_price.h"
-#include "node/gateway/views/bank_records.h"
-#include "node/gateway/views/grant_terms.h"
+#include "node/gateway/views/assets/grant_terms.h"
 #include "node/gateway/views/listing.h"
-#include "node/gateway/views/own_candidates.h"
-#include "node/gateway/views/record_access.h"
+#include "node/gateway/views/market/agreed_price.h"
 #include "node/reports/proposal_words.h"
 
 namespace sanquan::node {

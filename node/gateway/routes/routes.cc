@@ -6,10 +6,10 @@
 #include "ledger/base/report_time.h"
 #include "ledger/state/read_meter.h"
 #include "node/base/log.h"
+#include "node/gateway/access/readable_records.h"
 #include "node/gateway/http/problem.h"
 #include "node/gateway/routes/step_routes.h"
 #include "node/gateway/views/history_gap.h"
-#include "node/gateway/views/readable_records.h"
 #include "node/index/index_walk.h"
 
 namespace sanquan::node {

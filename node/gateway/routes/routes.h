@@ -5,11 +5,11 @@
 #include <memory>
 #include <mutex>
 
+#include "node/gateway/access/viewer.h"
 #include "node/gateway/http/admission_gate.h"
 #include "node/gateway/http/gateway_config.h"
 #include "node/gateway/http/problem.h"
 #include "node/gateway/http/router.h"
-#include "node/gateway/views/viewer.h"
 #include "node/index/indexes.h"
 #include "node/ledger_service.h"
 

@@ -11,8 +11,8 @@
 #include "ledger/codec/json_format.h"
 #include "ledger/model/form_words.h"
 #include "ledger/model/policy_keys.h"
+#include "node/gateway/access/statement_access.h"
 #include "node/gateway/routes/routes.h"
-#include "node/gateway/views/statement_access.h"
 
 namespace sanquan::node {
 namespace {

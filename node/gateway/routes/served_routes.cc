@@ -5,15 +5,15 @@
 #include <utility>
 
 #include "contracts/gate/hosting.h"
-#include "contracts/rights/rights_query.h"
+#include "contracts/rights/grants/rights_query.h"
 #include "ledger/base/limits.h"
 #include "ledger/codec/state_market.pb.h"
 #include "ledger/model/state_keys.h"
+#include "node/gateway/access/present_time.h"
 #include "node/gateway/routes/routes.h"
-#include "node/gateway/views/effective_status.h"
+#include "node/gateway/views/assets/effective_status.h"
+#include "node/gateway/views/assets/served_view.h"
 #include "node/gateway/views/listing.h"
-#include "node/gateway/views/present_time.h"
-#include "node/gateway/views/served_view.h"
 
 namespace sanquan::node {
 namespace {

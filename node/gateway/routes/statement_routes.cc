@@ -10,11 +10,11 @@
 #include "contracts/policy/statements.h"
 #include "ledger/codec/json_format.h"
 #include "ledger/model/policy_keys.h"
+#include "node/gateway/access/record_access.h"
+#include "node/gateway/access/statement_access.h"
 #include "node/gateway/routes/routes.h"
+#include "node/gateway/views/assets/stop_view.h"
 #include "node/gateway/views/listing.h"
-#include "node/gateway/views/record_access.h"
-#include "node/gateway/views/statement_access.h"
-#include "node/gateway/views/stop_view.h"
 #include "node/index/candidates.h"
 
 namespace sanquan::node {

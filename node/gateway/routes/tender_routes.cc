@@ -9,16 +9,16 @@
 #include <vector>
 
 #include "contracts/core/records.h"
-#include "contracts/rights/rights_query.h"
+#include "contracts/rights/grants/rights_query.h"
 #include "contracts/tenders/tender.h"
 #include "ledger/base/amount.h"
 #include "ledger/codec/canonical.h"
 #include "ledger/codec/json_format.h"
 #include "ledger/model/state_keys.h"
+#include "node/gateway/access/present_time.h"
+#include "node/gateway/access/record_access.h"
 #include "node/gateway/routes/routes.h"
 #include "node/gateway/views/listing.h"
-#include "node/gateway/views/present_time.h"
-#include "node/gateway/views/record_access.h"
 #include "node/reports/tenders.h"
 
 namespace sanquan::node {

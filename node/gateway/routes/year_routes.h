@@ -2,7 +2,7 @@
 #pragma once
 
 #include "node/gateway/routes/routes.h"
-#include "node/gateway/views/table_answer.h"
+#include "node/gateway/views/tables/table_answer.h"
 #include "node/reports/reports.h"
 
 namespace sanquan::node {

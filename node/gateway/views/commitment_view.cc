@@ -10,8 +10,8 @@
 #include "contracts/team/commitment_kinds.h"
 #include "ledger/codec/json_format.h"
 #include "ledger/model/team_keys.h"
-#include "node/gateway/views/present_time.h"
-#include "node/gateway/views/readable_records.h"
+#include "node/gateway/access/present_time.h"
+#include "node/gateway/access/readable_records.h"
 #include "node/reports/commitments.h"
 
 namespace sanquan::node {

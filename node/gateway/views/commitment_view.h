@@ -4,8 +4,8 @@
 #include <boost/json/object.hpp>
 #include <string>
 
+#include "node/gateway/access/viewer.h"
 #include "node/gateway/http/api_types.h"
-#include "node/gateway/views/viewer.h"
 
 namespace sanquan::node {
 

@@ -10,9 +10,9 @@
 #include <optional>
 #include <string>
 
+#include "node/gateway/access/readable_records.h"
 #include "node/gateway/http/api_types.h"
 #include "node/gateway/http/problem.h"
-#include "node/gateway/views/readable_records.h"
 #include "node/ledger_service.h"
 
 namespace sanquan::node {

@@ -3,7 +3,7 @@
 
 #include <boost/json/object.hpp>
 
-#include "node/gateway/views/viewer.h"
+#include "node/gateway/access/viewer.h"
 #include "node/reports/journal/table.h"
 
 namespace sanquan::node {

@@ -4,7 +4,7 @@
 #include <boost/json/array.hpp>
 
 #include "ledger/codec/json_format.h"
-#include "node/gateway/views/asset_access.h"
+#include "node/gateway/access/asset_access.h"
 #include "node/gateway/views/receipt_json.h"
 #include "node/index/subjects.h"
 

@@ -9,7 +9,7 @@
 
 #include "ledger/codec/block.pb.h"
 #include "ledger/codec/transaction.pb.h"
-#include "node/gateway/views/viewer.h"
+#include "node/gateway/access/viewer.h"
 
 namespace sanquan::node {
 

@@ -10,7 +10,7 @@
 #include "contracts/core/records.h"
 #include "contracts/market/listings/plans.h"
 #include "contracts/money/vat.h"
-#include "contracts/rights/shares.h"
+#include "contracts/rights/revenue/shares.h"
 #include "ledger/base/assert.h"
 #include "ledger/base/number.h"
 #include "ledger/codec/bank.pb.h"

@@ -5,7 +5,7 @@
 
 #include "contracts/core/records.h"
 #include "contracts/market/delivery/included_editions.h"
-#include "contracts/rights/editions.h"
+#include "contracts/rights/editions/editions.h"
 #include "ledger/model/state_keys.h"
 #include "node/reports/books/source.h"
 #include "node/reports/deals/advances.h"

@@ -10,8 +10,8 @@
 #include "contracts/market/listings/fair_split.h"
 #include "contracts/money/deposit_records.h"
 #include "contracts/rights/asset_rules.h"
-#include "contracts/rights/grant_chain.h"
-#include "contracts/rights/split.h"
+#include "contracts/rights/grants/grant_chain.h"
+#include "contracts/rights/revenue/split.h"
 #include "ledger/model/split_keys.h"
 #include "node/reports/deals/advances.h"
 
@@ -141,7 +141,7 @@ class Promises {
                std::max<Sum>(sharers, 1);
     }
 
-    // As in contracts/rights/dues.h, stated shares add up, and the default share counts once.
+    // As in contracts/rights/revenue/dues.h, stated shares add up, and the default share counts once.
     [[nodiscard]] Weights weights_of(const std::string& payee, const Payees& payees) const {
         Weights stated;
         Weights defaults;

@@ -5,7 +5,7 @@
 
 #include "contracts/core/checks.h"
 #include "contracts/core/records.h"
-#include "contracts/rights/editions.h"
+#include "contracts/rights/editions/editions.h"
 #include "contracts/trade_log.h"
 #include "ledger/model/escrow_keys.h"
 #include "ledger/model/meter_keys.h"

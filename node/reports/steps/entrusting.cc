@@ -3,7 +3,7 @@
 #include "contracts/core/records.h"
 #include "contracts/policy/statements.h"
 #include "contracts/rights/asset_records.h"
-#include "contracts/rights/grant_chain.h"
+#include "contracts/rights/grants/grant_chain.h"
 #include "contracts/tenders/franchises.h"
 #include "ledger/model/asset_code.h"
 #include "ledger/model/state_keys.h"

@@ -12,7 +12,7 @@
 #include "contracts/rights/asset_life_cycle.h"
 #include "contracts/rights/asset_records.h"
 #include "contracts/rights/asset_rules.h"
-#include "contracts/rights/editions.h"
+#include "contracts/rights/editions/editions.h"
 #include "ledger/model/asset_code.h"
 #include "ledger/model/state_keys.h"
 #include "node/reports/steps/desensitising_steps.h"

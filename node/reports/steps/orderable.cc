@@ -7,7 +7,7 @@
 #include "contracts/market/orders/holding.h"
 #include "contracts/rights/asset_records.h"
 #include "contracts/rights/asset_rules.h"
-#include "contracts/rights/grants.h"
+#include "contracts/rights/grants/grants.h"
 
 namespace sanquan::steps {
 

@@ -7,7 +7,7 @@
 #include "contracts/core/explain.h"
 #include "contracts/core/records.h"
 #include "contracts/rights/asset_records.h"
-#include "contracts/rights/grant_chain.h"
+#include "contracts/rights/grants/grant_chain.h"
 #include "contracts/rights/sources.h"
 #include "ledger/model/asset_code.h"
 #include "ledger/model/state_keys.h"

@@ -5,7 +5,7 @@
 #include "contracts/core/records.h"
 #include "contracts/policy/provision.h"
 #include "contracts/policy/statements.h"
-#include "contracts/rights/grant_chain.h"
+#include "contracts/rights/grants/grant_chain.h"
 #include "ledger/model/state_keys.h"
 #include "node/reports/steps/entrusting.h"
 #include "node/reports/steps/seller_choice.h"

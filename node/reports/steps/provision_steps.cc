@@ -12,7 +12,7 @@
 #include "contracts/registry.h"
 #include "contracts/rights/asset_records.h"
 #include "contracts/rights/asset_rules.h"
-#include "contracts/rights/rights_query.h"
+#include "contracts/rights/grants/rights_query.h"
 #include "ledger/model/asset_code.h"
 #include "ledger/model/state_keys.h"
 #include "node/reports/steps/entrusting.h"

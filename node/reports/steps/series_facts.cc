@@ -5,8 +5,8 @@
 #include <string>
 
 #include "contracts/core/checks.h"
-#include "contracts/rights/calendar.h"
-#include "contracts/rights/editions.h"
+#include "contracts/rights/editions/calendar.h"
+#include "contracts/rights/editions/editions.h"
 #include "ledger/model/asset_code.h"
 #include "node/reports/steps/dry_run.h"
 

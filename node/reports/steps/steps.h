@@ -10,7 +10,7 @@
 #include "contracts/core/block_context.h"
 #include "contracts/core/verdict.h"
 #include "contracts/policy/provision.h"
-#include "contracts/rights/dues.h"
+#include "contracts/rights/revenue/dues.h"
 #include "ledger/codec/state_market.pb.h"
 #include "ledger/codec/transaction.pb.h"
 #include "ledger/state/read_view.h"

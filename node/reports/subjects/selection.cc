@@ -9,7 +9,7 @@
 
 #include "contracts/core/records.h"
 #include "contracts/core/rules.h"
-#include "contracts/rights/content_ties.h"
+#include "contracts/rights/content/content_ties.h"
 #include "ledger/codec/state_asset.pb.h"
 #include "ledger/codec/state_party.pb.h"
 #include "ledger/model/escrow_keys.h"

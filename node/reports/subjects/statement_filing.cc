@@ -6,7 +6,7 @@
 #include "contracts/policy/actors.h"
 #include "contracts/policy/statements.h"
 #include "contracts/policy/subjects.h"
-#include "contracts/rights/content_ties.h"
+#include "contracts/rights/content/content_ties.h"
 #include "ledger/model/provision.h"
 #include "ledger/model/state_keys.h"
 #include "node/reports/alerts/cases.h"

@@ -10,7 +10,7 @@
 #include "contracts/parties/key_records.h"
 #include "contracts/parties/team_keys.h"
 #include "contracts/registry.h"
-#include "contracts/rights/grant_chain.h"
+#include "contracts/rights/grants/grant_chain.h"
 #include "ledger/codec/canonical.h"
 #include "ledger/model/state_keys.h"
 #include "tests/game/move.h"

@@ -2,10 +2,10 @@
 #include <fstream>
 #include <sstream>
 
-#include "client/seller/buyer_limits.h"
-#include "client/seller/fingerprints.h"
-#include "client/seller/replay_guard.h"
-#include "client/seller/use_budget.h"
+#include "client/seller/delivery/buyer_limits.h"
+#include "client/seller/delivery/replay_guard.h"
+#include "client/seller/delivery/use_budget.h"
+#include "client/seller/storage/fingerprints.h"
 #include "client/support/http/local_user.h"
 #include "ledger/crypto/digest.h"
 #include "tests/support/catch.h"

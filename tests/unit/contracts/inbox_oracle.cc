@@ -5,7 +5,7 @@
 #include <vector>
 
 #include "contracts/core/checks.h"
-#include "contracts/rights/rights_query.h"
+#include "contracts/rights/grants/rights_query.h"
 #include "ledger/model/asset_code.h"
 #include "ledger/model/organisation_id.h"
 #include "ledger/model/state_record.h"

@@ -1,8 +1,8 @@
 // Goal: an operation that somebody adds later cannot move money in a way that a repeat would move it again.
 // Method: the test writes what such an operation would write, and hands that to the door.
 #include "contracts/core/checks.h"
-#include "contracts/doors/doors.h"
 #include "contracts/money/balances.h"
+#include "contracts/postconditions/doors.h"
 #include "tests/support/catch.h"
 #include "tests/unit/contracts/world.h"
 

@@ -4,7 +4,7 @@
 #include <google/protobuf/text_format.h>
 
 #include "contracts/rights/asset_rules.h"
-#include "contracts/rights/rights_table.h"
+#include "contracts/rights/grants/rights_table.h"
 #include "tests/support/catch.h"
 #include "tests/unit/contracts/world.h"
 

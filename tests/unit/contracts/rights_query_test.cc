@@ -1,12 +1,12 @@
 // Point-in-time rights and provenance: what was granted, what holds now, and what was never
 // granted.
-#include "contracts/rights/rights_query.h"
+#include "contracts/rights/grants/rights_query.h"
 
 #include "contracts/assets/provenance.h"
 #include "contracts/core/records.h"
 #include "contracts/rights/asset_life_cycle.h"
 #include "contracts/rights/asset_rules.h"
-#include "contracts/rights/grants.h"
+#include "contracts/rights/grants/grants.h"
 #include "ledger/base/limits.h"
 #include "ledger/codec/state_market.pb.h"
 #include "ledger/model/state_keys.h"

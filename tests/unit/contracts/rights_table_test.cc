@@ -1,6 +1,6 @@
 // The truth table of the three rights: every cell against tests/unit/contracts/rights.table, which
 // lists by hand what is allowed; everything that it does not list must be refused.
-#include "contracts/rights/rights_table.h"
+#include "contracts/rights/grants/rights_table.h"
 
 #include <fstream>
 #include <map>

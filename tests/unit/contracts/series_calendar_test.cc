@@ -2,7 +2,7 @@
 #include <cstdint>
 #include <string>
 
-#include "contracts/rights/calendar.h"
+#include "contracts/rights/editions/calendar.h"
 #include "ledger/base/rfc3339.h"
 #include "tests/support/catch.h"
 

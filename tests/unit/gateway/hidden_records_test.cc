@@ -7,7 +7,7 @@
 #include "ledger/codec/state_policy.pb.h"
 #include "ledger/model/asset_code.h"
 #include "ledger/model/policy_keys.h"
-#include "node/gateway/views/own_grants.h"
+#include "node/gateway/access/own_grants.h"
 #include "tests/unit/gateway/kept_ledger.h"
 
 namespace sanquan::node {

@@ -1,9 +1,9 @@
 // Goal: a page of the journal examines a bounded number of rows, loses none, and ends where it would without the hidden ones.
 // Method: a ledger of more rows than two pages examine, and a journal that counts what the index hands on.
-#include "node/gateway/views/journal_page.h"
+#include "node/gateway/views/tables/journal_page.h"
 
 #include "ledger/store/memory_kv_store.h"
-#include "node/gateway/views/visible_journal.h"
+#include "node/gateway/access/visible_journal.h"
 #include "node/index/index_walk.h"
 #include "tests/support/catch.h"
 #include "tests/support/sales_ledger.h"

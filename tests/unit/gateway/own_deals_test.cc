@@ -7,10 +7,10 @@
 #include <vector>
 
 #include "contracts/money/balances.h"
-#include "contracts/rights/rights_query.h"
+#include "contracts/rights/grants/rights_query.h"
 #include "ledger/model/asset_code.h"
 #include "ledger/store/memory_kv_store.h"
-#include "node/gateway/views/viewer.h"
+#include "node/gateway/access/viewer.h"
 #include "node/index/index_walk.h"
 #include "node/index/interests.h"
 #include "node/index/row_filer.h"

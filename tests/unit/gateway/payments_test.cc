@@ -1,7 +1,7 @@
 // Goal: the provenance of an asset tells who paid whom, and only to those who may know. Method: one
 // accepted ownership trade on a fake ledger of one block; owner, buyer, another member and a
 // stranger ask through libsanquan.
-#include "node/gateway/views/payments.h"
+#include "node/gateway/views/market/payments.h"
 
 #include <boost/json/serialize.hpp>
 

@@ -7,7 +7,7 @@
 #include "ledger/codec/state_asset.pb.h"
 #include "ledger/codec/state_market.pb.h"
 #include "ledger/model/state_keys.h"
-#include "node/gateway/views/asset_listings.h"
+#include "node/gateway/views/market/asset_listings.h"
 #include "tests/support/catch.h"
 #include "tests/unit/gateway/kept_ledger.h"
 

@@ -2,7 +2,7 @@
 // on an asset whose record has changed often since, asked with every number of steps that is too small.
 #include "node/service/past_view.h"
 
-#include "contracts/rights/rights_query.h"
+#include "contracts/rights/grants/rights_query.h"
 #include "ledger/codec/canonical.h"
 #include "ledger/model/asset_code.h"
 #include "ledger/state/read_meter.h"

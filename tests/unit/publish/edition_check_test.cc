@@ -5,7 +5,7 @@
 #include <utility>
 
 #include "client/trade/column_changes.h"
-#include "client/trade/sell/file_inspection.h"
+#include "client/trade/sell/files/file_inspection.h"
 #include "tests/support/catch.h"
 
 namespace sanquan::trade {

@@ -4,11 +4,11 @@
 #include <string>
 #include <thread>
 
-#include "client/seller/fingerprints.h"
+#include "client/seller/health/stock_check.h"
 #include "client/seller/host/host_request.h"
 #include "client/seller/host/host_settings.h"
 #include "client/seller/host/upload_desk.h"
-#include "client/seller/stock_check.h"
+#include "client/seller/storage/fingerprints.h"
 #include "tests/support/catch.h"
 #include "tests/unit/client/temporary_folder.h"
 #include "tests/unit/publish/deaf_listener.h"

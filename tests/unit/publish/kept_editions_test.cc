@@ -1,6 +1,6 @@
 // Goal: the service finds and keeps what was sold, and calls an offer undeliverable only when that lasts.
 // Method: real files in a folder, and chosen times.
-#include "client/seller/kept_editions.h"
+#include "client/seller/storage/kept_editions.h"
 
 #include <chrono>
 #include <fstream>
@@ -8,9 +8,9 @@
 #include <thread>
 #include <vector>
 
-#include "client/seller/edition_keeper.h"
-#include "client/seller/file_shelf.h"
-#include "client/seller/offer_health.h"
+#include "client/seller/health/offer_health.h"
+#include "client/seller/storage/edition_keeper.h"
+#include "client/seller/storage/file_shelf.h"
 #include "client/support/read_file.h"
 #include "tests/support/catch.h"
 #include "tests/unit/client/temporary_folder.h"

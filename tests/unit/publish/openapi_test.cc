@@ -5,9 +5,9 @@
 #include <vector>
 
 #include "client/support/write_file.h"
-#include "client/trade/sell/api_sale.h"
-#include "client/trade/sell/inner_words.h"
-#include "client/trade/sell/openapi_sale.h"
+#include "client/trade/sell/api/api_sale.h"
+#include "client/trade/sell/api/inner_words.h"
+#include "client/trade/sell/api/openapi_sale.h"
 #include "client/trade/sell/sale_note.h"
 #include "ledger/base/text.h"
 #include "tests/support/catch.h"

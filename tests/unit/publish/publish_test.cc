@@ -13,13 +13,13 @@
 #include <utility>
 #include <vector>
 
-#include "client/seller/kept_editions.h"
+#include "client/seller/storage/kept_editions.h"
 #include "client/support/answer.h"
 #include "client/support/read_file.h"
 #include "client/trade/publish/cleaning.h"
 #include "client/trade/publish/publishing.h"
 #include "client/trade/publish/rebuilding.h"
-#include "client/trade/sell/packed_folder.h"
+#include "client/trade/sell/files/packed_folder.h"
 #include "client/trade/sell/sale_note.h"
 #include "ledger/codec/json_format.h"
 #include "tests/support/catch.h"

@@ -1,5 +1,5 @@
 // Goal: `sell` names what will not work, and tries nothing unsafe. Method: scripted answers, and a server on loopback.
-#include "client/trade/sell/route_probe.h"
+#include "client/trade/sell/api/route_probe.h"
 
 #include <future>
 #include <string>

@@ -1,6 +1,6 @@
 // Goal: an upload advances on a slow line, and still no request passes twice. Method: chosen times, without waiting.
-#include "client/seller/replay_guard.h"
-#include "client/seller/s3_faults.h"
+#include "client/seller/delivery/replay_guard.h"
+#include "client/seller/storage/s3_faults.h"
 #include "client/trade/publish/piece_size.h"
 #include "tests/support/catch.h"
 

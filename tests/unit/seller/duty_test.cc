@@ -9,7 +9,7 @@
 #include <string>
 #include <vector>
 
-#include "client/seller/claim_witness.h"
+#include "client/seller/apis/claim_witness.h"
 #include "client/seller/service_places.h"
 #include "tests/support/catch.h"
 

@@ -1,12 +1,12 @@
 // Goal: a visitor's address and headers mean what RFC 9110 says, and a preview stays small and well-formed.
 // Method: tables of requests, and tables made in memory.
-#include "client/seller/open_request.h"
+#include "client/seller/delivery/open_request.h"
 
 #include <boost/json/serialize.hpp>
 #include <string>
 #include <utility>
 
-#include "client/seller/first_rows.h"
+#include "client/seller/delivery/first_rows.h"
 #include "ledger/base/text.h"
 #include "tests/support/catch.h"
 

@@ -3,9 +3,9 @@
 #include "client/seller/calls/relay.h"
 
 #include "client/lib/call_headers.h"
+#include "client/seller/apis/served_apis.h"
 #include "client/seller/calls/content_coding.h"
 #include "client/seller/calls/links.h"
-#include "client/seller/served_apis.h"
 #include "tests/support/catch.h"
 
 namespace sanquan::seller {

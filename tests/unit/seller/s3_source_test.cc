@@ -9,9 +9,9 @@
 #include <future>
 #include <thread>
 
-#include "client/seller/s3_credentials.h"
-#include "client/seller/s3_faults.h"
-#include "client/seller/source.h"
+#include "client/seller/storage/s3_credentials.h"
+#include "client/seller/storage/s3_faults.h"
+#include "client/seller/storage/source.h"
 #include "client/support/http/loopback.h"
 #include "ledger/crypto/secret_file.h"
 

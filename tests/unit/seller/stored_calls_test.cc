@@ -1,6 +1,6 @@
 // Goal: API files are read as editors and earlier releases write them, and a paid answer stays until it has arrived.
 // Method: small files in a temporary folder.
-#include "client/seller/served_apis.h"
+#include "client/seller/apis/served_apis.h"
 #include "client/support/write_file.h"
 #include "ledger/crypto/digest.h"
 #include "tests/support/catch.h"

@@ -1,7 +1,7 @@
 // Goal: a change keeps the product on sale and its customers in view. Method: whole runs on a ledger in memory.
 #include <string>
 
-#include "client/trade/sell/grant_plan.h"
+#include "client/trade/sell/listing/grant_plan.h"
 #include "tests/support/catch.h"
 #include "tests/unit/trade/sale_world.h"
 

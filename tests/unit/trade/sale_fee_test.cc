@@ -1,7 +1,7 @@
 // Goal: a sale pays its exchange's tariff, and a new tariff alone changes no listing. Method: whole runs on a ledger in memory.
 #include <string>
 
-#include "client/trade/sell/tariff.h"
+#include "client/trade/sell/listing/tariff.h"
 #include "tests/support/catch.h"
 #include "tests/unit/trade/sale_world.h"
 

@@ -3,9 +3,9 @@
 #include <chrono>
 #include <filesystem>
 
-#include "client/seller/served_files.h"
+#include "client/seller/storage/served_files.h"
 #include "client/support/read_file.h"
-#include "client/trade/sell/packed_folder.h"
+#include "client/trade/sell/files/packed_folder.h"
 #include "client/trade/sell/sale_quotas.h"
 #include "tests/support/catch.h"
 #include "tests/unit/trade/sale_world.h"

@@ -1,5 +1,5 @@
 // Goal: a run changes only the listing and the terms that it showed. Method: an asset with several plans on a ledger in memory.
-#include "client/trade/sell/listing_plan.h"
+#include "client/trade/sell/listing/listing_plan.h"
 #include "tests/support/catch.h"
 #include "tests/unit/trade/sale_world.h"
 

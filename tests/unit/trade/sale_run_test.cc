@@ -3,7 +3,7 @@
 #include <filesystem>
 #include <tuple>
 
-#include "client/seller/served_files.h"
+#include "client/seller/storage/served_files.h"
 #include "tests/support/catch.h"
 #include "tests/unit/trade/sale_world.h"
 

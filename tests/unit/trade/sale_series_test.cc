@@ -2,10 +2,10 @@
 #include <string>
 #include <tuple>
 
-#include "client/seller/kept_editions.h"
+#include "client/seller/storage/kept_editions.h"
 #include "client/trade/dated_name.h"
-#include "client/trade/sell/grant_plan.h"
-#include "contracts/rights/editions.h"
+#include "client/trade/sell/listing/grant_plan.h"
+#include "contracts/rights/editions/editions.h"
 #include "tests/support/catch.h"
 #include "tests/unit/trade/sale_world.h"
 

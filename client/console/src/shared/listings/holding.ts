@@ -37,7 +37,7 @@ export const findOrder = (buyer: string, reference: string) =>
     (error) => (error instanceof Problem && error.status === 404 ? undefined : Promise.reject(error)),
   );
 
-/** It counts as the node does for `sanquan buy` (node/gateway/views/own_purchase.cc). */
+/** It counts as the node does for `sanquan buy` (node/gateway/views/market/own_purchase.cc). */
 async function unusedReference(buyer: string, asset: string): Promise<string> {
   let number = 1;
   while (number < RECORDS_MAX && (await findOrder(buyer, references.purchase(asset, String(number))))) number++;

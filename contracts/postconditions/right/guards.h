@@ -1,0 +1,28 @@
+// The postconditions for giving or using a right. They apply the same requirements whether the
+// right was ordered or granted directly, and keep a paid right usable. Each guard checks one record
+// that the operation wrote.
+#pragma once
+
+#include "contracts/postconditions/passage.h"
+#include "ledger/codec/state_asset.pb.h"
+#include "ledger/codec/state_market.pb.h"
+
+namespace sanquan::contracts::right_door {
+
+// offers.cc: what is offered can be bought, and what is ordered can be used.
+Verdict guard_listing(Passage& passage, const Written<wire::ListingRecord>& listing);
+Verdict guard_ordered_right(Passage& passage, const Written<wire::OrderRecord>& order);
+
+// direct_grants.cc: a right that is given without an order meets what an order would meet.
+Verdict guard_new_grant(Passage& passage, const Written<wire::GrantRecord>& grant);
+
+// uses.cc: a paid use is checked as a sale, and a use outside the mainland as an export.
+Verdict guard_use(Passage& passage, const Written<wire::UsageRecord>& usage);
+Verdict guard_meter(Passage& passage, const Written<wire::MeterRecord>& meter);
+
+// bought_rights.cc: what was paid for is not narrowed afterwards.
+Verdict guard_changed_grant(Passage& passage, const Written<wire::GrantRecord>& grant);
+Verdict guard_channel(Passage& passage, const Written<wire::ChannelRecord>& channel);
+Verdict note_narrowed_access(Passage& passage, const Written<wire::DatasetRecord>& dataset);
+
+}  // namespace sanquan::contracts::right_door

@@ -1,0 +1,204 @@
+#include "contracts/rights/revenue/revenue_terms.h"
+
+#include <algorithm>
+#include <set>
+
+#include "contracts/core/checks.h"
+#include "contracts/core/explain.h"
+#include "contracts/odrl/odrl.h"
+#include "contracts/rights/asset_records.h"
+#include "contracts/rights/majority.h"
+#include "contracts/rights/revenue/earlier_terms.h"
+#include "contracts/rights/revenue/least_call_price.h"
+#include "contracts/rights/revenue/minority.h"
+#include "ledger/model/split_keys.h"
+
+namespace sanquan::contracts {
+namespace {
+
+bool can_earn(const wire::GrantRight& grant) {
+    return std::any_of(grant.actions().begin(), grant.actions().end(), [](int action) {
+        return action == wire::AGGREGATE || action == wire::LIST || action == wire::SUBLICENSE;
+    });
+}
+
+Verdict check_stated_terms(const wire::GrantRight& grant, const Context& context,
+                           const ReadView& view) {
+    const std::uint64_t share = grant.owners_basis_points();
+    if (!grant.parent().empty()) {
+        return refuse(Code::kRevenueTermsInvalid, {fact("parent_grant", grant.parent())},
+                      {fact("sender", "an owner of the asset")});
+    }
+    if (!can_earn(grant)) {
+        return refuse(Code::kRevenueTermsInvalid, {},
+                      {fact("actions", "AGGREGATE, LIST or SUBLICENSE")});
+    }
+    if (share > kBasisPointsWhole) {
+        return refuse(Code::kBadShares, {fact("basis_points", share)},
+                      {fact("at_most", std::uint64_t{kBasisPointsWhole})});
+    }
+    // A majority cannot waive what the network promises the minority.
+    if (share != 0 && share < parameter(view, context, Parameter::kOwnersShareMin) &&
+        signed_share(view, context, load_asset(view, grant.asset())) < kBasisPointsWhole) {
+        return refuse(Code::kOwnerShareTooLow, {fact("basis_points", share)},
+                      {fact("signature_of", "every owner"),
+                       parameter_fact(view, context, Parameter::kOwnersShareMin)});
+    }
+    SANQUAN_TRY_PASS(check_least_call_price(view, grant));
+    if (!grant.has_price_min()) {
+        return kPass;
+    }
+    SANQUAN_TRY_PASS(check_money(grant.price_min()));
+    return require_currency(view, grant.price_min().currency());
+}
+
+// Otherwise an operator could give a friend what it may not sell cheaply. An exclusive licence that
+// is paid per use would shut everybody out for nothing, so it must be bought with an order.
+Verdict check_licence_price(const wire::GrantRight& licence, const Stake& stake) {
+    if (!stake.terms || !stake.terms->has_price_min()) {
+        return kPass;
+    }
+    if (licence.exclusive()) {
+        return refuse(Code::kBelowLeastPrice, {fact("asset", stake.asset)},
+                      {fact("operation", "create_listing")});
+    }
+    Constraints needed;
+    wire::Constraint& least = *needed.Add();
+    least.set_left_operand("payAmount");
+    least.set_operator_("gteq");
+    least.add_right_operand(amount_of(stake.terms->price_min()).to_string());
+    least.set_unit(stake.terms->price_min().currency());
+    return within(licence.constraints(), needed) == Truth::kTrue
+               ? kPass
+               : refuse(Code::kBelowLeastPrice, {fact("asset", stake.asset)},
+                        {fact("within", to_text(least))});
+}
+
+void write_promise(const wire::GrantRight& grant, const std::string& id, const Context& context,
+                   Overlay& overlay) {
+    wire::PromiseRecord promise;
+    if (grant.parent().empty()) {
+        note_majority(overlay, context, grant, promise);
+    } else {
+        promise = *or_blank(peek<tables::RevenuePromise>(overlay, grant.parent()));
+    }
+    if (!amount_of(grant.call_price_min()).is_zero()) {
+        *promise.mutable_call_price_min() = grant.call_price_min();
+        promise.set_per_calls(std::max(grant.per_calls(), 1U));
+    }
+    if (promise.has_call_price_min() || !promise.majority().empty()) {
+        promise.set_asset(grant.asset());
+        promise.set_holder(grant.holder());
+        store(overlay, keys::promise(id), promise);
+    }
+}
+
+}  // namespace
+
+std::uint32_t outvoted_share(const Stake& stake, const std::string& owner) {
+    if (!stake.promise) {
+        return 0;
+    }
+    const auto& minority = stake.promise->minority();
+    const auto found = std::ranges::find(minority, owner, &wire::OwnershipShare::organisation);
+    return found == minority.end() ? 0 : found->basis_points();
+}
+
+std::vector<Stake> stakes_in(const ReadView& view, const std::string& asset,
+                             const std::string& grant) {
+    const auto stake = [&](const std::string& code, const std::string& under) {
+        Stake found{code, peek_asset(view, code), code != asset,
+                    under.empty() ? nullptr : peek<tables::Revenue>(view, under), under};
+        if (found.terms && found.record->owners_size() > 1) {
+            found.promise = peek<tables::RevenuePromise>(view, under);
+        }
+        return found;
+    };
+    // BOUND: the inputs that sources_of() finds, but with one read fewer for each that is not derived.
+    std::vector<Stake> stakes{stake(asset, grant)};
+    std::set<std::string> visited;
+    for (std::size_t next = 0; next < stakes.size(); ++next) {
+        if (stakes[next].record->derived() && visited.insert(stakes[next].asset).second) {
+            const auto derivation =
+                load_existing<wire::DerivationRecord>(view, keys::derivation(stakes[next].asset));
+            for (const wire::AggregationInput& input : derivation.inputs()) {
+                stakes.push_back(stake(input.asset(), input.grant()));
+            }
+        }
+    }
+    if (grant.empty()) {
+        stakes.erase(stakes.begin());
+    }
+    return stakes;
+}
+
+Verdict require_least_price(const std::vector<Stake>& stakes, const wire::Money& price) {
+    for (const Stake& stake : stakes) {
+        if (!stake.terms || !stake.terms->has_price_min()) {
+            continue;
+        }
+        const wire::Money& least = stake.terms->price_min();
+        if (price.currency() != least.currency() || amount_of(price) < amount_of(least)) {
+            return refuse(Code::kBelowLeastPrice,
+                          {fact("asset", stake.asset), fact("price", amount_of(price))},
+                          {fact("currency", least.currency()), fact("at_least", amount_of(least))});
+        }
+    }
+    return kPass;
+}
+
+Verdict check_revenue_terms(const wire::GrantRight& grant, const Context& context,
+                            const ReadView& view) {
+    if (!context.has(Change::kOwnShares)) {
+        return kPass;
+    }
+    if (grant.owners_basis_points() != 0 || grant.has_price_min() || grant.has_call_price_min() ||
+        grant.per_calls() != 0) {
+        SANQUAN_TRY_PASS(check_stated_terms(grant, context, view));
+    }
+    if (context.has(Change::kGrantsKeepOwnersPact) && grant.parent().empty()) {
+        SANQUAN_TRY_PASS(require_pact_kept(view, context, grant, can_earn(grant)));
+    }
+    if (grant.right() == wire::USAGE) {
+        for (const Stake& stake : stakes_in(view, grant.asset(), grant.parent())) {
+            SANQUAN_TRY_PASS(check_licence_price(grant, stake));
+        }
+    }
+    return grant.parent().empty() && can_earn(grant)
+               ? require_earlier_terms_kept(view, context, grant)
+               : kPass;
+}
+
+void write_revenue_terms(const wire::GrantRight& grant, const std::string& id,
+                         const Context& context, Overlay& overlay) {
+    if (!context.has(Change::kOwnShares) || !can_earn(grant)) {
+        return;
+    }
+    std::optional<wire::RevenueTermsRecord> terms;
+    if (grant.parent().empty()) {
+        const auto least =
+            static_cast<std::uint32_t>(parameter(overlay, context, Parameter::kOwnersShareMin));
+        terms.emplace().set_asset(grant.asset());
+        terms->set_stated(grant.owners_basis_points() != 0);
+        terms->set_owners_basis_points(terms->stated() ? grant.owners_basis_points() : least);
+        if (!amount_of(grant.price_min()).is_zero()) {
+            *terms->mutable_price_min() = grant.price_min();
+        }
+    } else {
+        terms = load<wire::RevenueTermsRecord>(overlay, keys::revenue(grant.parent()));
+    }
+    if (terms) {
+        terms->set_holder(grant.holder());
+        store(overlay, keys::revenue(id), *terms);
+    }
+    if (context.has(Change::kPromisedSharesPaid)) {
+        write_promise(grant, id, context, overlay);
+    }
+}
+
+bool undercuts(const wire::Money& price, const wire::Money& agreed) {
+    return !amount_of(agreed).is_zero() &&
+           (price.currency() != agreed.currency() || amount_of(price) < amount_of(agreed));
+}
+
+}  // namespace sanquan::contracts
