@@ -12,7 +12,7 @@
 #include "contracts/parties/frozen_sender.h"
 #include "contracts/parties/identity.h"
 #include "contracts/policy/requirements.h"
-#include "contracts/postconditions/doors.h"
+#include "contracts/postconditions/postconditions.h"
 #include "contracts/quotas/open_items.h"
 #include "contracts/rights/channels.h"
 #include "contracts/rights/stops/stops.h"
@@ -57,15 +57,15 @@ Verdict apply_common_rules(const wire::Operation& operation, const Outcome& outc
     return track_open_items(operation, outcome.subject, context, overlay);
 }
 
-Verdict pass_doors(Passage& passage) {
-    SANQUAN_TRY_PASS(pass_office_door(passage));
-    SANQUAN_TRY_PASS(pass_substance_door(passage));
-    SANQUAN_TRY_PASS(pass_content_door(passage));
-    SANQUAN_TRY_PASS(pass_giving_door(passage));
-    SANQUAN_TRY_PASS(pass_ownership_door(passage));
-    SANQUAN_TRY_PASS(pass_stop_door(passage));
-    SANQUAN_TRY_PASS(pass_right_door(passage));
-    return pass_payment_door(passage);
+Verdict check_postconditions(WriteSet& writes) {
+    SANQUAN_TRY_PASS(check_office_postcondition(writes));
+    SANQUAN_TRY_PASS(check_substance_postcondition(writes));
+    SANQUAN_TRY_PASS(check_content_postcondition(writes));
+    SANQUAN_TRY_PASS(check_giving_postcondition(writes));
+    SANQUAN_TRY_PASS(check_ownership_postcondition(writes));
+    SANQUAN_TRY_PASS(check_stop_postcondition(writes));
+    SANQUAN_TRY_PASS(check_right_postcondition(writes));
+    return check_payment_postcondition(writes);
 }
 
 Execution run_contract(const wire::Operation& operation, const Context& context, Overlay& overlay) {
@@ -107,7 +107,7 @@ Verdict preflight(const wire::Operation& operation, const Context& context) {
 }
 
 Execution execute(const wire::Operation& operation, const Context& context, Overlay& overlay) {
-    if (!context.has(Change::kDoors)) {
+    if (!context.has(Change::kPostconditions)) {
         return run_contract(operation, context, overlay);
     }
     if (Verdict powers = check_team_powers(operation, context, overlay); powers.refused()) {
@@ -117,10 +117,10 @@ Execution execute(const wire::Operation& operation, const Context& context, Over
     const Overlay::Position start = overlay.position();
     Execution execution = run_contract(operation, context, overlay);
     if (auto* outcome = std::get_if<Outcome>(&execution.result)) {
-        Passage passage{operation, context, overlay, start, *outcome};
-        Verdict verdict = pass_doors(passage);
+        WriteSet writes{operation, context, overlay, start, *outcome};
+        Verdict verdict = check_postconditions(writes);
         if (verdict.passed()) {
-            verdict = pass_team_guard(passage, start);
+            verdict = pass_team_guard(writes, start);
         }
         if (verdict.refused()) {
             execution.result = std::move(verdict.refusal());
@@ -128,7 +128,7 @@ Execution execute(const wire::Operation& operation, const Context& context, Over
             context.trade_log->note(operation, context, overlay, start);
         }
     }
-    // A step of a draft or an agreement has its own signers, so the doors must not judge it again with those of the whole.
+    // A step of a draft or an agreement has its own signers, so the postconditions must not judge it again with those of the whole.
     overlay.check_off(start);
     overlay.commit();
     return execution;

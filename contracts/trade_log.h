@@ -26,7 +26,7 @@ class TradeLog {
     // `nonce` must live until the next call.
     void begin_transaction(std::uint32_t index, ByteView nonce);
     // Call it after an accepted operation, while the innermost savepoint holds its writes alone and began at `start`.
-    // It ignores a trial on another overlay.
+    // It ignores a dry run on another overlay.
     void note(const wire::Operation& operation, const Context& context, const Overlay& overlay,
               Overlay::Position start);
 

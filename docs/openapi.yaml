@@ -219,7 +219,7 @@ paths:
       operationId: listAssets
       tags: [assets]
       summary: The catalogue
-      description: Anonymous callers see assets whose access level is PUBLIC. `q` and the parameters after it make the request a search, which takes neither `at` nor `content` and answers 504 while the node builds its index (docs/reference/queries.md).
+      description: Anonymous callers see assets whose access level is PUBLIC. `q` and the parameters after it make the request a search, which takes neither `at` nor `content` and answers 504 while the node builds its index (docs/reference/search.md).
       security: [{}, {challenge: []}, {certificate: []}]
       parameters:
         - {$ref: "#/components/parameters/At"}
@@ -251,7 +251,7 @@ paths:
       operationId: getCatalogue
       tags: [assets]
       summary: A page of the public catalogue as DCAT
-      description: Every caller gets the PUBLIC datasets that are not gone, cancelled or refused (docs/reference/queries.md).
+      description: Every caller gets the PUBLIC datasets that are not gone, cancelled or refused (docs/reference/catalogue-export.md).
       security: [{}, {challenge: []}, {certificate: []}]
       parameters:
         - {name: format, in: query, schema: {type: string, enum: [dcat, dcat-us, dcat-ap], default: dcat}}
@@ -765,7 +765,7 @@ paths:
       tags: [assets]
       summary: What stands between an asset and its first sale, and who must act
       description: |
-        The node rehearses the missing operations on a copy of the state. The parameters describe the listing that the seller
+        The node simulates the missing operations on a copy of the state. The parameters describe the listing that the seller
         has in mind, because a price or a purpose may add steps. Outsiders learn only what the asset and its listings show.
       parameters:
         - {$ref: "#/components/parameters/AssetCode"}
@@ -792,7 +792,7 @@ paths:
       operationId: previewProduct
       tags: [assets]
       summary: The shares and the steps of a product that the caller has not registered yet
-      description: The node rehearses the registration and the sale, with the caller as sole owner and seller. Commands say PRODUCT for the code.
+      description: The node simulates the registration and the sale, with the caller as sole owner and seller. Commands say PRODUCT for the code.
       parameters:
         - {name: from, in: query, required: true, description: "the codes of 1 to 16 sources, separated by commas", schema: {type: string}}
         - {name: sector, in: query, description: "default: that of the first source", schema: {type: string}}
@@ -1070,7 +1070,7 @@ paths:
     get:
       operationId: getAlertsReport
       tags: [reports]
-      summary: The suspicious trades of a period, for supervisors (docs/reference/journal.md)
+      summary: The suspicious trades of a period, for supervisors (docs/reference/alerts.md)
       security: [{challenge: []}, {certificate: []}]
       parameters:
         - {$ref: "#/components/parameters/From"}
@@ -1102,7 +1102,7 @@ paths:
     get:
       operationId: listAlertCases
       tags: [reports]
-      summary: Alerts as cases, newest first; the first page also counts them (docs/reference/journal.md)
+      summary: Alerts as cases, newest first; the first page also counts them (docs/reference/cases.md)
       security: [{challenge: []}, {certificate: []}]
       parameters:
         - {$ref: "#/components/parameters/From"}
@@ -1699,7 +1699,7 @@ paths:
     get:
       operationId: getCustodyReport
       tags: [reports]
-      summary: Where members pay in, with their references, registered accounts, payouts and corrections (docs/reference/journal.md)
+      summary: Where members pay in, with their references, registered accounts, payouts and corrections (docs/reference/reports.md)
       security: [{challenge: []}, {certificate: []}]
       parameters:
         - {$ref: "#/components/parameters/From"}
@@ -1727,7 +1727,7 @@ paths:
     get:
       operationId: getReconciliationReport
       tags: [reports]
-      summary: The custody accounts against the ledger's money, for banks and supervisors (docs/reference/journal.md)
+      summary: The custody accounts against the ledger's money, for banks and supervisors (docs/reference/reports.md)
       security: [{challenge: []}, {certificate: []}]
       parameters:
         - {$ref: "#/components/parameters/From"}
@@ -3467,7 +3467,7 @@ components:
     Limit: {name: limit, in: query, schema: {type: integer, minimum: 1, maximum: 500, default: 100}}
     Obtainable: {name: obtainable, in: query, description: "Leads with the datasets whose files can be obtained, and adds overdue applications", schema: {type: boolean, default: false}}
     Portal: {name: portal, in: query, description: "The portal at which open files are addressed; by default, that of their host", schema: {type: string}}
-    Net: {name: net, in: query, description: "Allows for refunds, other sources and repeated editions; see docs/reference/journal.md, Gross and net", schema: {type: boolean, default: false}}
+    Net: {name: net, in: query, description: "Allows for refunds, other sources and repeated editions; see docs/reference/reports.md, Gross and net", schema: {type: boolean, default: false}}
     From: {name: from, in: query, description: "The first height, date or RFC 3339 time to include", schema: {type: string}}
     To: {name: to, in: query, description: "The last height, date or RFC 3339 time to include", schema: {type: string}}
     Day: {name: day, in: query, description: "One date, instead of from and to", schema: {type: string}}

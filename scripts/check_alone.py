@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Gate (part of ./check --sanitize): every C++ file compiles alone. A unity build lets a file lean on its neighbour's includes.
+"""Check (part of ./check --sanitize): every C++ file compiles alone. A unity build lets a file lean on its neighbour's includes.
 
 Library headers take most of the time. Files start from a precompiled header, but it holds only headers that each of them
 reaches by its own includes, so it hides nothing.

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Gate: the C++ code that moves money reads answers through the views of client/api, never by a member's name in a string.
+"""Check: the C++ code that moves money reads answers through the views of client/api, never by a member's name in a string.
 
 A misspelt or missing member would count as empty there, and an empty "already paid" pays twice.
 """
@@ -10,7 +10,7 @@ from gate_lib import CPP, code_only, finish, line_of, parse_root, read, tree_fil
 
 FOLDERS = ("client/trade/", "client/seller/", "client/bank/", "client/books/", "client/import/trades/",
            "client/cli/buy/", "client/cli/call/", "client/cli/sell/", "client/cli/bank/", "client/cli/books/")
-# These files decide nothing from a node's answer by string. An entry that is no longer needed fails the gate.
+# These files decide nothing from a node's answer by string. An entry that is no longer needed fails the check.
 EXCEPTIONS = {
     "client/books/report_sheet.cc": "shows any table by the columns that it names",
     "client/cli/buy/offer_text.cc": "shows a listing's terms by the names of their protobuf fields",

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Gate: the English and the Chinese guarantees stay in step, and every promise ends with names that can be run.
+"""Check: the English and the Chinese guarantees stay in step, and every promise ends with names that can be run.
 
 No program can compare meanings. This one compares what a forgotten translation changes: the number of paragraphs and
 limits, the figures and the links. A limit is an item of a list, or a sentence of a paragraph that begins with "Limits".

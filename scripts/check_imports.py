@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Gate: the console and the Python and TypeScript packages follow "imports" in scripts/include_policy.json.
+"""Check: the console and the Python and TypeScript packages follow "imports" in scripts/include_policy.json.
 
 Red when: modules import each other, however indirectly; a page imports another page; an import runs against a
 folder order; a relative import names no file of its package. Imports of types and imports inside functions count too.

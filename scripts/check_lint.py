@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Gate: new files pass clang-tidy, ruff and ESLint. New files other than tests also pass mypy and tsc.
+"""Check: new files pass clang-tidy, ruff and ESLint. New files other than tests also pass mypy and tsc.
 The Python client passes mypy for Windows and macOS too. Prettier decides the layout of the console and the TypeScript client.
 
 A file is new unless scripts/lint/exempt.txt lists it.

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Gate: the manual stays short, every page is in its table of contents, and the Chinese pages keep step with the English ones.
+"""Check: the manual stays short, every page is in its table of contents, and the Chinese pages keep step with the English ones.
 
 A Chinese page has the same headings, by level, and the same commands under each. So playing the English page tests both.
 Words are counted as `wc -w` counts them, commands included.

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Gate: every message that a member, an owner or an office can meet exists in Chinese.
+"""Check: every message that a member, an owner or an office can meet exists in Chinese.
 
 English prose in the C++ sources needs its Chinese twin as the next argument, as in say(english, chinese), or a row in
 client/support/messages. A row must be used, and must keep the values and options of its message.

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Gate: every default form has a reader, and every default requirement is seen to accept and to refuse.
+"""Check: every default form has a reader, and every default requirement is seen to accept and to refuse.
 
 A form counts as read when a requirement names it, another form answers or cites it, it closes a question, or a rule
 or report names it. A test line ends with `= CODE for REQUIREMENT`, and the test checks that a refusal names that row.

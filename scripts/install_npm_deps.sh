@@ -1,12 +1,12 @@
 #!/usr/bin/env bash
 # Installs the locked packages of the npm workspace in client/; returns at once when they are up to date.
-# The console's build and the lint gate call it.
+# The console's build and the lint check call it.
 set -euo pipefail
 here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
 cd "$here/../client"
 
 exec 9<.
-flock 9 # all builds and gates of a checkout share node_modules
+flock 9 # all builds and checks of a checkout share node_modules
 [[ package-lock.json -nt node_modules/.package-lock.json ]] || exit 0
 
 # shellcheck source=scripts/elapsed.sh

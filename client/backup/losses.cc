@@ -101,7 +101,7 @@ void advise(const Session& session, const std::string& day, Loss& loss) {
     } else if (loss.kind == "host") {
         loss.advice = session.say(
             "The host lacks later uploads, unless they are in S3. Start it: it then puts each "
-            "missing edition on its seller's desk, and `doctor` lists them. Tell those sellers to "
+            "missing edition in its seller's inbox, and `doctor` lists them. Tell those sellers to "
             "run `sanquan serve upload`.",
             "代存服务缺少此后上传的文件（存于 S3 "
             "的除外）。请启动服务：缺少的版次会列入各卖方的待办，也可用 `doctor` "

@@ -33,7 +33,7 @@ void add_all_commands(Subcommand& app, Context& context) {
     add_submit_commands(app, context);
     add_sign_commands(app, context);
     add_status_commands(app, context);
-    add_desk_commands(app, context);
+    add_report_commands(app, context);
     add_trace_command(app, context);
     add_sell_command(app, context);
     add_provide_command(app, context);

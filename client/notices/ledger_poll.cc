@@ -69,7 +69,7 @@ class LedgerPoll {
     }
 
     Result<FeedPage> load_tasks(const std::string& target) {
-        if (!feeds_.whole_desk) {
+        if (!feeds_.whole_inbox) {
             return load_table(target);
         }
         const std::string paged = target + "&limit=200";

@@ -16,7 +16,7 @@ struct WatchFeeds {
     bool combinations = false;  // the alerts of that rule instead
     bool waiting = false;
     bool reminders = false;
-    bool whole_desk = false;  // also the kinds of task that only a paged /v1/waiting has
+    bool whole_inbox = false;  // also the kinds of task that only a paged /v1/waiting has
     bool payments = false;
     bool orders = false;
     bool skip_past = false;

@@ -91,7 +91,7 @@ Notice make_notice(const NoticeStyle& style, WatchEvents events, std::size_t eve
         body.append(event_paragraph(style, event.get_object(), event_bytes_max));
     }
     if (events.size() > listed.size()) {
-        body += style.say("\n\nYour desk has {0} more.\n  {1}",
+        body += style.say("\n\nYour inbox has {0} more.\n  {1}",
                           "\n\n另有 {0} 项，请到工作台查看。\n  {1}", events.size() - listed.size(),
                           console_link(style.console, "desk"));
     }

@@ -210,7 +210,7 @@ Status run_watcher(Session& session, const WatchFlags& flags, const WatchHooks& 
                                (flags.combinations ? "/combination" : "");
     WatchFlags chosen = flags;
     chosen.reminders = flags.reminders || flags.is_for_people();
-    chosen.whole_desk = flags.is_for_people();
+    chosen.whole_inbox = flags.is_for_people();
     if (chosen.state.empty()) {
         chosen.state = session.profile_dir / watch_state_name(reader, flags);
     }

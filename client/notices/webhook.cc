@@ -1,4 +1,4 @@
-// Delivers events by HTTP POST. docs/reference/journal.md tells receivers how to check the signature.
+// Delivers events by HTTP POST. docs/reference/watch.md tells receivers how to check the signature.
 #include <boost/json/serialize.hpp>
 #include <ctime>
 #include <memory>

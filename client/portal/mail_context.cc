@@ -1,4 +1,4 @@
-#include "client/portal/mail_office.h"
+#include "client/portal/mail_context.h"
 
 #include <utility>
 
@@ -18,7 +18,7 @@ constexpr std::size_t kReadingSeedBytes = 32;
 constexpr unsigned kReadingKeysMax = 32;
 constexpr unsigned kMailIntervalSecondsMax = 86'400;
 
-Status load_mail_settings(const Language& language, MailOffice& office) {
+Status load_mail_settings(const Language& language, MailContext& office) {
     notices::MailSettings settings;
     for (const auto& [name, value] : office.place.mail) {
         if (name == "smtp") {
@@ -77,8 +77,8 @@ Result<KeyStanding> load_key_standing(client::LedgerClient& ledger, const std::s
 }
 
 // A key belongs to one organisation and cannot return once it is removed, so each organisation has a series of its own.
-Result<ReadingKey> MailOffice::load_reading_key(client::LedgerClient& ledger,
-                                                const std::string& organisation) const {
+Result<ReadingKey> MailContext::load_reading_key(client::LedgerClient& ledger,
+                                                 const std::string& organisation) const {
     for (unsigned number = 0; number < kReadingKeysMax; ++number) {
         const std::string purpose = fmt::format("{}/{}/{}", chain.id.hex(), organisation, number);
         SANQUAN_TRY_ASSIGN(auto key, derive_key(key_algorithm(chain.suite),
@@ -92,12 +92,12 @@ Result<ReadingKey> MailOffice::load_reading_key(client::LedgerClient& ledger,
                 "the portal's key was removed too often; use `sanquan watch` instead");
 }
 
-std::string MailOffice::link(const char* action, const std::string& token) const {
+std::string MailContext::link(const char* action, const std::string& token) const {
     return notices::console_link(place.url, fmt::format("notices/{}?token={}", action, token));
 }
 
-void MailOffice::log(const char* event, const std::string& organisation,
-                     const Status& outcome) const {
+void MailContext::log(const char* event, const std::string& organisation,
+                      const Status& outcome) const {
     boost::json::object line{{"event", event}, {"member", organisation}};
     if (!outcome) {
         line["code"] = info(outcome.error().code).text;
@@ -106,8 +106,8 @@ void MailOffice::log(const char* event, const std::string& organisation,
     place.log(std::move(line));
 }
 
-Result<MailOffice> open_mail_office(Session& session, const PortalPlace& place) {
-    MailOffice office;
+Result<MailContext> open_mail_office(Session& session, const PortalPlace& place) {
+    MailContext office;
     office.place = place;
     if (const Status loaded = load_mail_settings(session, office); !loaded) {
         return fail(Code::kBadConfig, "[mail]: " + loaded.error().context);

@@ -25,7 +25,7 @@ struct ReadingKey {
     bool is_registered = false;
 };
 
-struct MailOffice {
+struct MailContext {
     PortalPlace place;
     std::filesystem::path folder;
     notices::Mailer mailer;
@@ -46,6 +46,6 @@ struct MailOffice {
 };
 
 // Makes the folder and the seed on the first start. kBadConfig, kIo.
-Result<MailOffice> open_mail_office(Session& session, const PortalPlace& place);
+Result<MailContext> open_mail_office(Session& session, const PortalPlace& place);
 
 }  // namespace sanquan::portal

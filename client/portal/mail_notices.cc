@@ -29,7 +29,7 @@ notices::Notice confirmation_notice(const Language& language, const std::string&
 
 class MailNotices final : public PortalExtension {
   public:
-    explicit MailNotices(MailOffice office)
+    explicit MailNotices(MailContext office)
         : office_(std::move(office)), subscribers_(office_.folder / "subscribers.json") {}
 
     Status load() { return subscribers_.load(); }
@@ -124,7 +124,7 @@ class MailNotices final : public PortalExtension {
                          "邮件未能发出。请核对邮箱地址，或稍后再试。"));
     }
 
-    MailOffice office_;
+    MailContext office_;
     MailSubscribers subscribers_;
 };
 

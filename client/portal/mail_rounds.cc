@@ -31,7 +31,7 @@ struct SubscriberSession final : Session {
 
 class MailRounds {
   public:
-    MailRounds(const MailOffice& office, MailSubscribers& subscribers, std::stop_token stop)
+    MailRounds(const MailContext& office, MailSubscribers& subscribers, std::stop_token stop)
         : office_(office),
           subscribers_(subscribers),
           stop_(std::move(stop)),
@@ -157,7 +157,7 @@ class MailRounds {
             const notices::WatchFeeds feeds{.as = subscriber.organisation,
                                             .waiting = true,
                                             .reminders = true,
-                                            .whole_desk = true};
+                                            .whole_inbox = true};
             SANQUAN_TRY(notices::poll_ledger(session, ledger_, feeds,
                                              early_warnings_[file.filename()], state));
             // A new height alone is not worth a write for every subscriber.
@@ -168,7 +168,7 @@ class MailRounds {
         return state;
     }
 
-    const MailOffice& office_;
+    const MailContext& office_;
     MailSubscribers& subscribers_;
     std::stop_token stop_;
     client::LedgerClient ledger_;
@@ -178,7 +178,7 @@ class MailRounds {
 
 }  // namespace
 
-void run_mail_rounds(const MailOffice& office, MailSubscribers& subscribers,
+void run_mail_rounds(const MailContext& office, MailSubscribers& subscribers,
                      const std::stop_token& stop) {
     MailRounds(office, subscribers, stop).run();
 }

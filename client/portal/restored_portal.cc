@@ -6,7 +6,7 @@
 #include <thread>
 
 #include "client/api/answers.h"
-#include "client/portal/mail_office.h"
+#include "client/portal/mail_context.h"
 #include "client/portal/mail_subscribers.h"
 #include "client/support/pages.h"
 #include "client/support/read_file.h"
@@ -49,7 +49,7 @@ Result<std::vector<std::string>> load_unserved_members(const Session& session,
     if (std::error_code ignored; !std::filesystem::exists(state / "notices/seed", ignored)) {
         return unserved;
     }
-    MailOffice office;
+    MailContext office;
     SANQUAN_TRY_ASSIGN(office.chain, session.chain());
     SANQUAN_TRY_ASSIGN(const Bytes seed,
                        read_whole_file(state / "notices/seed", kSeedFileBytesMax));

@@ -32,7 +32,7 @@ struct ServiceSettings {
     ServiceKeys keys;  // the ledger must list both
     ServicePlaces places;
     std::size_t downloads_per_buyer = 0;
-    ClaimRhythm claims = {};
+    ClaimSchedule claims = {};
     bool keeps_copies = true;  // of the listed files that were sold
     // Called before a takeover, because the seller may have published another address or other keys. An error ends the service.
     std::function<Status(client::HostPort& published)> refresh;

@@ -1,4 +1,4 @@
-#include "client/support/quota_trial.h"
+#include "client/support/quota_dry_run.h"
 
 #include <algorithm>
 #include <boost/json/serialize.hpp>
@@ -11,7 +11,7 @@
 
 namespace sanquan::inline support {
 
-bool Trial::add(const wire::Operation& operation) {
+bool DryRun::add(const wire::Operation& operation) {
     boost::json::object written = to_json(operation);
     bytes_ += boost::json::serialize(written).size() + 1;
     weight_ += weight_of(operation);
@@ -23,12 +23,12 @@ bool Trial::add(const wire::Operation& operation) {
     return true;
 }
 
-boost::json::object Trial::request(const std::string& sender) const {
+boost::json::object DryRun::request(const std::string& sender) const {
     return {{"sender", sender}, {"operations", operations_}};
 }
 
-api::ListOfOperationResult Trial::run(client::LedgerClient& ledger,
-                                      const std::string& sender) const {
+api::ListOfOperationResult DryRun::run(client::LedgerClient& ledger,
+                                       const std::string& sender) const {
     if (operations_.empty()) {
         return {};
     }

@@ -19,8 +19,8 @@ namespace sanquan::inline support {
 
 inline constexpr const char* kDryRunTarget = "/v1/transactions:dry-run";
 
-// The first operations of a batch, as far as one transaction holds them. A trial has no cosigners.
-class Trial {
+// The first operations of a batch, as far as one transaction holds them. A dry run has no cosigners.
+class DryRun {
   public:
     // False if the operation does not fit. No later one is taken then.
     bool add(const wire::Operation& operation);

@@ -26,7 +26,7 @@ Verdict check_asking_host(const ReadView& view, const Context& now, const Access
 Verdict choose_edition(const ReadView& view, const Context& now, std::uint32_t number,
                        AccessTerms& terms);
 
-// trials.cc: Would the rules accept the delivery and a use now?
+// dry_runs.cc: Would the rules accept the delivery and a use now?
 Verdict try_out(const wire::Operation& operation, const std::string& sender, const Context& now,
                 Overlay& scratch);
 Verdict require_time_permits(const Constraints& constraints, const Context& now);

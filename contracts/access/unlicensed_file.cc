@@ -63,7 +63,7 @@ Verdict judge_sample(const ReadView& view, const Context& now, const AccessQuest
     SANQUAN_TRY_PASS(check_open_file(view, now, terms, giver_of(question), Way::kSample));
     SANQUAN_TRY_PASS(require_servable(view, now, terms));
     SANQUAN_TRY_PASS(digest_not_banned(view, now, digest));
-    SANQUAN_TRY_PASS(require_least_prices_waived(view, now, question.asset, digest));
+    SANQUAN_TRY_PASS(require_minimum_prices_waived(view, now, question.asset, digest));
     terms.basis = AccessBasis::kSample;
     terms.fingerprint = digest;
     access.terms = std::move(terms);
@@ -81,7 +81,7 @@ Verdict judge_open_file(const ReadView& view, const Context& now, const AccessQu
     SANQUAN_TRY_PASS(choose_edition(view, now, question.edition, *access.terms));
     SANQUAN_TRY_PASS(
         check_open_file(view, now, *access.terms, giver_of(question), Way::kOpenChannel));
-    return require_least_prices_waived(view, now, question.asset, {});
+    return require_minimum_prices_waived(view, now, question.asset, {});
 }
 
 // The owner asks with a key of its own, and a server with the key that signed the request.

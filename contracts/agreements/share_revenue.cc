@@ -32,11 +32,11 @@ Found<std::vector<Portion>> revenue_portions(const wire::AgreedLicence& licence,
     const Earning listed{terms.asset(), terms.grant(), licence.seller(), terms.split()};
     const Earning earning =
         has_former_seller(view, licence.grant()) ? passed_to_owners(listed) : listed;
-    const auto stakes = stakes_in(view, earning.asset, earning.grant);
-    wire::Split split = split_of(view, context, earning, stakes);
+    const auto sources = royalty_sources_of(view, earning.asset, earning.grant);
+    wire::Split split = split_of(view, context, earning, sources);
     spread_among_owners(split);
     return {portions_in(split.shares(), split.seller()),
-            check_earning(view, context, earning, stakes, Amount())};
+            check_earning(view, context, earning, sources, Amount())};
 }
 
 struct RevenuePayment {

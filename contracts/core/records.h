@@ -4,7 +4,7 @@
 // load() treats bytes that do not parse as a broken replica, not as input.
 //
 // A reader names a record by its table and its ids, as in peek<tables::Order>(view, id), or by its type and its whole key.
-// The first way is cheaper, because it makes no key. Either way the contract, the policy, the doors and the invariants
+// The first way is cheaper, because it makes no key. Either way the contract, the policy, the postconditions and the invariants
 // share one parsed record until somebody writes its key.
 #pragma once
 
@@ -58,7 +58,7 @@ Record load_existing(const ReadView& view, ByteView key) {
 }
 
 // As load(), for a caller that will store the record again; it often saves the copy. An absent record reads as an empty one.
-// Doors and invariants parse the old record again if they ask for it, so it suits only tables that they seldom read.
+// Postconditions and invariants parse the old record again if they ask for it, so it suits only tables that they seldom read.
 template <typename Record>
 Record take(const Overlay& overlay, ByteView key) {
     const SharedValue value = stored_at(overlay, key);

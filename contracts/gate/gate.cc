@@ -93,7 +93,7 @@ constexpr std::array<ReasonRow, static_cast<std::size_t>(Reason::kCount)> kReaso
     {check_cleared,              {kStop, kGo,   kGo,   kGo,   kGo,   kStop, kStop, kGo,   kGo}},
     {check_franchise,            {kStop, kGo,   kGo,   kGo,   kGo,   kGo,   kGo,   kGo,   kGo}},
     {check_sellers_right,        {kStop, kStop, kGo,   kGo,   kGo,   kGo,   kGo,   kStop, kGo}},
-    {check_least_price,          {kStop, kGo,   kGo,   kGo,   kGo,   kGo,   kGo,   kGo,   kGo}},
+    {check_minimum_price,          {kStop, kGo,   kGo,   kGo,   kGo,   kGo,   kGo,   kGo,   kGo}},
     {check_asset_statements,     {kStop, kStop, kStop, kStop, kGo,   kStop, kStop, kGo,   kGo}},
     {check_seller_statements,    {kStop, kStop, kGo,   kGo,   kGo,   kGo,   kStop, kGo,   kGo}},
     {check_title,                {kStop, kStop, kGo,   kGo,   kGo,   kStop, kStop, kStop, kStop}},

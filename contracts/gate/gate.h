@@ -62,7 +62,7 @@ enum class Reason : std::uint8_t {
     kNotCleared,     // a grading, stage, review or officer is missing
     kFranchise,      // somebody else has the sector to itself
     kSellersRight,
-    kLeastPrice,          // of the owners or of a source's owners
+    kMinimumPrice,        // of the owners or of a source's owners
     kAssetStatement,      // such as an unanswered incident
     kSellerStatement,     // such as an overdue finding
     kNoTitle,             // the content belongs to another asset's owners, or they may still appeal

@@ -27,7 +27,7 @@ Verdict check_seller_frozen(const Question& question);
 Verdict check_listing_barred(const Question& question);
 Verdict check_franchise(const Question& question);
 Verdict check_sellers_right(const Question& question);
-Verdict check_least_price(const Question& question);
+Verdict check_minimum_price(const Question& question);
 Verdict check_seller_statements(const Question& question);
 
 // data_reasons.cc

@@ -9,7 +9,7 @@
 #include "contracts/policy/trade_stops.h"
 #include "contracts/rights/asset_rules.h"
 #include "contracts/rights/grants/grant_chain.h"
-#include "contracts/rights/revenue/least_call_price.h"
+#include "contracts/rights/revenue/minimum_call_price.h"
 #include "contracts/rights/revenue/revenue_terms.h"
 #include "ledger/codec/state_market.pb.h"
 #include "ledger/model/asset_code.h"
@@ -73,18 +73,18 @@ Verdict check_sellers_right(const Question& question) {
     return may_act_under(view, context, giving.grant, giving.seller, giving.asset, wire::PRICE);
 }
 
-Verdict check_least_price(const Question& question) {
+Verdict check_minimum_price(const Question& question) {
     const Giving& giving = question.giving;
     if (giving.price == nullptr) {
         return kPass;
     }
     const ReadView& view = question.view;
-    SANQUAN_TRY_PASS(require_least_price(stakes_in(view, giving.asset, std::string(giving.grant)),
-                                         *giving.price));
+    SANQUAN_TRY_PASS(require_minimum_price(
+        royalty_sources_of(view, giving.asset, std::string(giving.grant)), *giving.price));
     const auto calls = giving.listing.empty() ? nullptr : find_call_offer(view, giving.listing);
-    return calls ? require_least_call_price(view,
-                                            *peek_existing<tables::Listing>(view, giving.listing),
-                                            *calls, *giving.price)
+    return calls ? require_minimum_call_price(view,
+                                              *peek_existing<tables::Listing>(view, giving.listing),
+                                              *calls, *giving.price)
                  : kPass;
 }
 

@@ -43,10 +43,10 @@ Verdict check_holidays(const wire::SetHolidays& change, const ReadView& view,
                       {fact("at_most", std::uint64_t{kHolidayEntriesMax})});
     }
     // The lists must have room for all entries together.
-    Overlay trial(view);
+    Overlay scratch(view);
     for (const wire::SetRuleRow& row : holiday_rows(change)) {
-        SANQUAN_TRY_PASS(check_row_change(row, trial, context));
-        enact_row_change(row, context, trial);
+        SANQUAN_TRY_PASS(check_row_change(row, scratch, context));
+        enact_row_change(row, context, scratch);
     }
     return kPass;
 }

@@ -110,8 +110,8 @@ bool is_party(const ReadView& view, const wire::OrderRecord& order,
            owners_with_sources(view, order.asset()).contains(organisation);
 }
 
-bool has_stake_in(const ReadView& view, const wire::OrderRecord& order,
-                  const std::string& organisation) {
+bool has_interest_in(const ReadView& view, const wire::OrderRecord& order,
+                     const std::string& organisation) {
     const auto listing = listing_of(view, order);
     const auto& split = listing->terms().split();
     const bool was_owner = std::any_of(split.begin(), split.end(), [&](const auto& share) {

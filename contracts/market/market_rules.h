@@ -44,8 +44,8 @@ bool is_party(const ReadView& view, const wire::OrderRecord& order,
               const std::string& organisation);
 
 // As is_party, or the listing's split pays it as an owner.
-bool has_stake_in(const ReadView& view, const wire::OrderRecord& order,
-                  const std::string& organisation);
+bool has_interest_in(const ReadView& view, const wire::OrderRecord& order,
+                     const std::string& organisation);
 
 // Whether it is the informatisation authority or a member of the leading group.
 bool is_stand_in(const ReadView& view, const Context& context, const std::string& organisation);

@@ -254,7 +254,7 @@ Verdict check_grant(const wire::GrantRole& grant, Authority authority, const Rea
 
 Verdict check_revocation(const wire::RevokeRole& revocation, Authority authority,
                          const ReadView& view, const Context& context) {
-    // This ends a franchise, and the door for offices decides who may do that.
+    // This ends a franchise, and the postcondition for offices decides who may do that.
     if (revocation.role() == wire::PLATFORM_COMPANY) {
         return is_or_becomes_platform(view, context, revocation.organisation(), revocation.sector())
                    ? kPass

@@ -1,4 +1,4 @@
-#include "contracts/policy/occasion.h"
+#include "contracts/policy/operands.h"
 
 #include "contracts/core/checks.h"
 #include "contracts/core/operation_rows.h"
@@ -32,7 +32,7 @@ bool is_co_authority(const ReadView& view, const Context& context, std::string_v
 
 }  // namespace
 
-Occasion::Occasion(const ReadView& view, const Context& context, std::string_view hook,
+Operands::Operands(const ReadView& view, const Context& context, std::string_view hook,
                    const wire::Operation& operation, std::string_view created)
     : view_(view), context_(context), created_(created) {
     lend("sender", context.sender);
@@ -53,7 +53,7 @@ Occasion::Occasion(const ReadView& view, const Context& context, std::string_vie
     }
 }
 
-Occasion::Occasion(const ReadView& view, const Context& context, std::string_view hook,
+Operands::Operands(const ReadView& view, const Context& context, std::string_view hook,
                    const Licensing& licensing)
     : view_(view), context_(context) {
     set("sender", hook == "order" ? licensing.buyer : licensing.seller);
@@ -70,7 +70,7 @@ Occasion::Occasion(const ReadView& view, const Context& context, std::string_vie
     }
 }
 
-ValuesView Occasion::values(Operand operand) {
+ValuesView Operands::values(Operand operand) {
     if (!is_known_[operand.number()]) {
         is_known_[operand.number()] = true;
         read(operand);
@@ -78,32 +78,32 @@ ValuesView Occasion::values(Operand operand) {
     return values_[operand.number()];
 }
 
-std::string_view Occasion::first(Operand operand) const {
+std::string_view Operands::first(Operand operand) const {
     const ValuesView all = values_[operand.number()];
     return all.empty() ? std::string_view() : all.front();
 }
 
-void Occasion::set(Operand operand, std::string_view value) {
+void Operands::set(Operand operand, std::string_view value) {
     lend(operand, texts_.emplace_front(value));
 }
 
-void Occasion::lend(Operand operand, const std::string& value) {
+void Operands::lend(Operand operand, const std::string& value) {
     is_known_[operand.number()] = true;
     values_[operand.number()] = {&value, value.empty() ? 0U : 1U};
 }
 
-void Occasion::set_all(Operand operand, Values values) {
+void Operands::set_all(Operand operand, Values values) {
     is_known_[operand.number()] = true;
     values_[operand.number()] = lists_.emplace_front(std::move(values));
 }
 
-void Occasion::add(Operand operand, std::string_view value) {
+void Operands::add(Operand operand, std::string_view value) {
     Values all(values_[operand.number()].begin(), values_[operand.number()].end());
     all.emplace_back(value);
     set_all(operand, std::move(all));
 }
 
-void Occasion::set_step(const wire::ProcessingStep& step) {
+void Operands::set_step(const wire::ProcessingStep& step) {
     const std::string& worker = step.operator_().empty() ? context_.sender : step.operator_();
     lend("step", wire::ProcessingKind_Name(step.kind()));
     set("operator", worker);
@@ -112,19 +112,19 @@ void Occasion::set_step(const wire::ProcessingStep& step) {
     set_all("standard", {step.standard()});
 }
 
-void Occasion::set_price(const wire::Money& price) {
+void Operands::set_price(const wire::Money& price) {
     const Amount amount = Amount::decode(price.amount()).value_or(Amount());
     set("price", amount.to_string().append(" ").append(price.currency()));
 }
 
-void Occasion::set_deal(std::string_view asset, std::string_view seller, std::string_view buyer) {
+void Operands::set_deal(std::string_view asset, std::string_view seller, std::string_view buyer) {
     set("asset", asset);
     set("seller", seller);
     set("buyer", buyer);
 }
 
 // Every region lies within CN, so one outside the mainland gets its ISO code as well.
-void Occasion::add_destination(std::string_view place) {
+void Operands::add_destination(std::string_view place) {
     is_known_[Operand("destination").number()] = true;
     if (!place.empty()) {
         add("destination", place);
@@ -135,7 +135,7 @@ void Occasion::add_destination(std::string_view place) {
     }
 }
 
-void Occasion::set_listing(std::string_view id) {
+void Operands::set_listing(std::string_view id) {
     const auto listing = record_or_blank<wire::ListingRecord>(view_, keys::listing(id));
     const wire::CreateListing& terms = listing->terms();
     set("listing", id);
@@ -147,7 +147,7 @@ void Occasion::set_listing(std::string_view id) {
     set_all("purpose", std::move(purposes));
 }
 
-void Occasion::set_order(std::string_view id) {
+void Operands::set_order(std::string_view id) {
     order_ = or_blank(peek<tables::Order>(view_, id));
     set("order", id);
     lend("listing", order_->listing());
@@ -158,7 +158,7 @@ void Occasion::set_order(std::string_view id) {
     lend("purpose", order_->purpose());
 }
 
-void Occasion::describe(const wire::RecordUse& use) {
+void Operands::describe(const wire::RecordUse& use) {
     const auto grant = record_or_blank<wire::GrantRecord>(view_, keys::grant(use.grant()));
     set_deal(grant->asset(), grant->grantor(), grant->holder());
     set_price(use.paid());
@@ -175,73 +175,73 @@ void Occasion::describe(const wire::RecordUse& use) {
     }
 }
 
-void Occasion::describe(const wire::OpenMeter&) {
+void Operands::describe(const wire::OpenMeter&) {
     describe(use_of(view_, *record_or_blank<wire::MeterRecord>(view_, keys::meter(created_))));
 }
 
-void Occasion::describe(const wire::RegisterAsset&) { set("asset", created_); }
+void Operands::describe(const wire::RegisterAsset&) { set("asset", created_); }
 
-void Occasion::describe(const wire::AggregateAssets&) { set("asset", created_); }
+void Operands::describe(const wire::AggregateAssets&) { set("asset", created_); }
 
-void Occasion::describe(const wire::ReviseDataset&) { set("asset", created_); }
+void Operands::describe(const wire::ReviseDataset&) { set("asset", created_); }
 
-void Occasion::describe(const wire::CertifyAsset& step) { set("asset", step.asset()); }
+void Operands::describe(const wire::CertifyAsset& step) { set("asset", step.asset()); }
 
-void Occasion::describe(const wire::LicenseAsset& step) { set("asset", step.asset()); }
+void Operands::describe(const wire::LicenseAsset& step) { set("asset", step.asset()); }
 
-void Occasion::describe(const wire::ProcessAsset& step) { set("asset", step.asset()); }
+void Operands::describe(const wire::ProcessAsset& step) { set("asset", step.asset()); }
 
-void Occasion::describe(const wire::RecordCollection& step) {
+void Operands::describe(const wire::RecordCollection& step) {
     set("asset", step.asset());
     set("content", to_hex(step.content()));
 }
 
-void Occasion::describe(const wire::GrantRight& grant) {
+void Operands::describe(const wire::GrantRight& grant) {
     set_deal(grant.asset(), context_.sender, grant.holder());
     set_all("purpose", named_purposes(grant.constraints()));
 }
 
-void Occasion::describe(const wire::TradeOwnership& sale) {
+void Operands::describe(const wire::TradeOwnership& sale) {
     set_deal(sale.asset(), sale.seller(), sale.buyer());
     set_price(sale.price());
 }
 
-void Occasion::describe(const wire::TransferShares& sale) {
+void Operands::describe(const wire::TransferShares& sale) {
     set_deal(sale.asset(), sale.seller(), sale.buyer());
     set_price(sale.price());
 }
 
-void Occasion::describe(const wire::CreateListing&) { set_listing(created_); }
+void Operands::describe(const wire::CreateListing&) { set_listing(created_); }
 
-void Occasion::describe(const wire::ChangeListing& change) { set_listing(change.listing()); }
+void Operands::describe(const wire::ChangeListing& change) { set_listing(change.listing()); }
 
-void Occasion::describe(const wire::PlaceOrder& order) {
+void Operands::describe(const wire::PlaceOrder& order) {
     set_order(created_);
     set_price(order.price());
 }
 
 // A row about the sender of a delivery means the seller, although a host may sign here, and the buyer signs below.
-void Occasion::describe(const wire::Deliver& delivery) {
+void Operands::describe(const wire::Deliver& delivery) {
     set_order(delivery.order());
     lend("sender", order_->seller());
 }
 
-void Occasion::describe(const wire::ConfirmCopy& confirmation) {
+void Operands::describe(const wire::ConfirmCopy& confirmation) {
     set_order(confirmation.order());
     lend("sender", order_->seller());
 }
 
-void Occasion::describe(const wire::RecordApplication& application) {
+void Operands::describe(const wire::RecordApplication& application) {
     set_order(application.order());
     set("purpose", application.purpose());
 }
 
-void Occasion::describe(const wire::SubmitBid& bid) {
+void Operands::describe(const wire::SubmitBid& bid) {
     const Bytes key = keys::tender(bid.tender());
     set("sector", record_or_blank<wire::TenderRecord>(view_, key)->terms().sector());
 }
 
-void Occasion::describe(const wire::MakeStatement&) {
+void Operands::describe(const wire::MakeStatement&) {
     const auto made = record_or_blank<wire::StatementRecord>(view_, keys::statement(created_));
     set("form", made->terms().form());
     set("subject", made->terms().subject());
@@ -249,12 +249,12 @@ void Occasion::describe(const wire::MakeStatement&) {
     set("sector", made->sector());
 }
 
-void Occasion::describe(const wire::RevokeRole& revocation) {
+void Operands::describe(const wire::RevokeRole& revocation) {
     set("target", revocation.organisation());
     set("sector", revocation.sector());
 }
 
-void Occasion::read_dataset() {
+void Operands::read_dataset() {
     const auto record = record_or_blank<wire::DatasetRecord>(view_, keys::dataset(first("asset")));
     set_flag("real_time", record->dataset().real_time());
     for (const Operand operand : {Operand("label"), Operand("class"), Operand("schema")}) {
@@ -269,7 +269,7 @@ void Occasion::read_dataset() {
     }
 }
 
-void Occasion::read(Operand operand) {
+void Operands::read(Operand operand) {
     if (operand == "co_authority") {
         set_flag(operand, is_co_authority(view_, context_, first("sector")));
     } else if (operand == "mode") {

@@ -15,19 +15,19 @@
 
 namespace sanquan::contracts::policy {
 
-class Occasion {
+class Operands {
   public:
     // `created` is the subject of the operation's outcome.
-    Occasion(const ReadView& view, const Context& context, std::string_view hook,
+    Operands(const ReadView& view, const Context& context, std::string_view hook,
              const wire::Operation& operation, std::string_view created);
     // The sender is the buyer at the hook `order`, and the seller at every other.
-    Occasion(const ReadView& view, const Context& context, std::string_view hook,
+    Operands(const ReadView& view, const Context& context, std::string_view hook,
              const Licensing& licensing);
 
-    Occasion(const Occasion&) = delete;
-    Occasion& operator=(const Occasion&) = delete;
+    Operands(const Operands&) = delete;
+    Operands& operator=(const Operands&) = delete;
 
-    // Empty when the operation has no such thing. The view is valid while the occasion lives.
+    // Empty when the operation has no such thing. The view is valid while this object lives.
     ValuesView values(Operand operand);
     // The same for an id that the operation itself determines, such as its asset or sector.
     [[nodiscard]] std::string_view first(Operand operand) const;
@@ -39,7 +39,7 @@ class Occasion {
   private:
     // An empty value leaves the operand without one.
     void set(Operand operand, std::string_view value);
-    // The same without a copy, for a value that outlives the occasion.
+    // The same without a copy, for a value that outlives this object.
     void lend(Operand operand, const std::string& value);
     void set_all(Operand operand, Values values);
     void add(Operand operand, std::string_view value);
@@ -81,7 +81,7 @@ class Occasion {
     std::string_view created_;
     std::array<ValuesView, kOperandInfos.size()> values_;  // by the operand's number
     std::bitset<kOperandInfos.size()> is_known_;
-    // What those views show, unless it outlives the occasion.
+    // What those views show, unless it outlives this object.
     Shared<wire::OrderRecord> order_;
     std::forward_list<std::string> texts_;
     std::forward_list<Values> lists_;

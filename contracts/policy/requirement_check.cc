@@ -89,7 +89,7 @@ bool have_same_unit(std::string_view value, const Bound& bound) {
 Values RequirementCheck::subjects(const Term& term) {
     const std::string_view kind = term.operand.info().subject;
     Values found;
-    for (const std::string& id : occasion_.values(term.operand)) {
+    for (const std::string& id : operands_.values(term.operand)) {
         found.push_back(kind == kAnySubject ? id : keys::join({kind, id}));
     }
     return found;
@@ -117,11 +117,11 @@ ValuesView RequirementCheck::values(const Term& term, Values& room) {
                                                                   : accounts_year(now))};
     }
     if (term.form.empty()) {
-        return occasion_.values(term.operand);
+        return operands_.values(term.operand);
     }
     Values found;
     for (const std::string& about :
-         term.yearly ? occasion_.values(term.operand) : ValuesView(room = subjects(term))) {
+         term.yearly ? operands_.values(term.operand) : ValuesView(room = subjects(term))) {
         if (!may_read()) {
             break;
         }
@@ -222,7 +222,7 @@ std::vector<wire::StatementMark> RequirementCheck::candidates(const Requirement&
 
 // SECURITY: any sector's authority can question any organisation, and must not stop its trade in other sectors that way.
 bool RequirementCheck::is_question_of_other_sector(const wire::StatementMark& mark) {
-    const std::string_view sector = occasion_.first("sector");
+    const std::string_view sector = operands_.first("sector");
     if (mark.due_ms() == 0 || sector.empty() || !may_read()) {
         return false;
     }
@@ -271,7 +271,7 @@ Verdict RequirementCheck::check_listed(const Requirement& requirement) {
     for (const std::string& code : codes) {
         if (may_read()) {
             SANQUAN_TRY_PASS(
-                require_listed(view_, context_, requirement.list, code, occasion_.first("sector")));
+                require_listed(view_, context_, requirement.list, code, operands_.first("sector")));
         }
     }
     return kPass;
@@ -301,7 +301,7 @@ Verdict RequirementCheck::check_need(const Requirement& requirement) {
 
 bool RequirementCheck::applies(const Requirement& requirement) {
     const std::string& sector = requirement.row.sector();
-    return (sector.empty() || sector == occasion_.first("sector")) &&
+    return (sector.empty() || sector == operands_.first("sector")) &&
            std::ranges::all_of(requirement.when, [&](const Comparison& one) {
                Values room;
                return any_holds(one, values(one.left, room), true);

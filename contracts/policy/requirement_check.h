@@ -1,4 +1,4 @@
-// Decides requirements for one occasion. It fails closed: what is unknown makes a requirement apply, and never meets one.
+// Decides requirements for the operands of one operation. It fails closed: what is unknown makes a requirement apply, and never meets one.
 #pragma once
 
 #include <cstddef>
@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-#include "contracts/policy/occasion.h"
+#include "contracts/policy/operands.h"
 #include "contracts/policy/requirement_syntax.h"
 #include "contracts/policy/statement_stops.h"
 #include "ledger/codec/state_policy.pb.h"
@@ -20,9 +20,9 @@ using StopFilter = std::function<bool(const wire::StatementRecord&)>;
 class RequirementCheck {
   public:
     // All checks together read at most `reads_max` statements, indexes, sums and codes.
-    RequirementCheck(const ReadView& view, const Context& context, Occasion& occasion,
+    RequirementCheck(const ReadView& view, const Context& context, Operands& operands,
                      std::size_t reads_max)
-        : view_(view), context_(context), occasion_(occasion), reads_max_(reads_max) {}
+        : view_(view), context_(context), operands_(operands), reads_max_(reads_max) {}
 
     Verdict check(const Requirement& requirement);
     // The statements that stand in its way, whether or not a favourable one exists (requirement_stops.cc).
@@ -31,7 +31,7 @@ class RequirementCheck {
   private:
     bool may_read() { return ++reads_ <= reads_max_; }
     Values subjects(const Term& term);
-    // These two return a view of the occasion or of the row where they can, and otherwise of `room`.
+    // These two return a view of the operands or of the row where they can, and otherwise of `room`.
     ValuesView values(const Term& term, Values& room);
     const Bounds& bounds(const Comparison& comparison, Bounds& room);
     Values field_values(const wire::StatementMark& mark, const std::string& field);
@@ -54,7 +54,7 @@ class RequirementCheck {
 
     const ReadView& view_;
     const Context& context_;
-    Occasion& occasion_;
+    Operands& operands_;
     std::size_t reads_max_;
     std::size_t reads_ = 0;
 };

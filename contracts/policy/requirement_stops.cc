@@ -32,7 +32,7 @@ void add_pending_questions(const ReadView& view, TimeMs now, Need need, const st
         if (answer.form() != form || now.value >= answer.until_ms()) {
             continue;
         }
-        // BOUND: the door limits the pending answers of a subject.
+        // BOUND: the postcondition limits the pending answers of a subject.
         const auto question = find_statement(view, answer.question());
         // A party that answered in time keeps trading until an office rejects its answer.
         if (need == Need::kNoUnanswered || answer.rejected() ||

@@ -86,25 +86,25 @@ bool needs_export_declaration(const policy::Requirement& requirement) {
 
 // An agreement places and delivers its orders in one step, so a statement about the agreement counts for them.
 Verdict check_row(const policy::Requirement& requirement, policy::RequirementCheck& checker,
-                  policy::Occasion& occasion, const Context& context, const ReadView& view) {
+                  policy::Operands& operands, const Context& context, const ReadView& view) {
     Verdict verdict = checker.check(requirement);
     if (verdict.passed() || !context.has(Change::kRightsUsable) ||
         !needs_statement_about(requirement, "order") ||
         verdict.refusal().code != Code::kStatementMissing) {
         return verdict;
     }
-    const auto link = peek<tables::OrderAgreement>(view, occasion.first("order"));
+    const auto link = peek<tables::OrderAgreement>(view, operands.first("order"));
     if (!link) {
         return verdict;
     }
-    occasion.set_subject(keys::agreement(link->subject()));
+    operands.set_subject(keys::agreement(link->subject()));
     policy::Requirement of_agreement = requirement;
     of_agreement.operand = {.name = "subject", .operand = "subject"};
     if (needs_export_declaration(requirement)) {
         // Both parties may be sellers, and each counts its own people.
         policy::Comparison& by_seller = of_agreement.condition.emplace_back();
         by_seller.left.name = "signer";
-        by_seller.constants.emplace_back(std::string(occasion.first("seller")));
+        by_seller.constants.emplace_back(std::string(operands.first("seller")));
     }
     return checker.check(of_agreement);
 }
@@ -140,14 +140,14 @@ Verdict present_licensing(const Licensing& licensing, std::initializer_list<std:
         if (rows.empty()) {
             continue;
         }
-        policy::Occasion occasion(view, context, hook, licensing);
-        policy::RequirementCheck checker(view, context, occasion,
+        policy::Operands operands(view, context, hook, licensing);
+        policy::RequirementCheck checker(view, context, operands,
                                          kReadsPerWeight * weight_under(context.rules, operation));
         for (const auto& row : rows) {
             if (selects(row->row.requirement())) {
                 SANQUAN_TRY_PASS(licensing.listing.empty()
                                      ? check_row_without_order(*row, checker)
-                                     : check_row(*row, checker, occasion, context, view));
+                                     : check_row(*row, checker, operands, context, view));
             }
         }
     }
@@ -157,18 +157,18 @@ Verdict present_licensing(const Licensing& licensing, std::initializer_list<std:
 Verdict pass_hook(std::string_view hook, const RuleBook::Rows& rows,
                   const wire::Operation& operation, std::string_view created,
                   const Context& context, const ReadView& view) {
-    policy::Occasion occasion(view, context, hook, operation, created);
-    policy::RequirementCheck checker(view, context, occasion,
+    policy::Operands operands(view, context, hook, operation, created);
+    policy::RequirementCheck checker(view, context, operands,
                                      kReadsPerWeight * weight_under(context.rules, operation));
     const auto& steps = operation.process_asset().steps();
     // The contract refuses more steps than these.
     const int rounds = std::clamp(steps.size(), 1, static_cast<int>(limits::kProcessingStepsMax));
     for (int round = 0; round < rounds; ++round) {
         if (!steps.empty()) {
-            occasion.set_step(steps[round]);
+            operands.set_step(steps[round]);
         }
         for (const auto& requirement : rows) {
-            SANQUAN_TRY_PASS(check_row(*requirement, checker, occasion, context, view));
+            SANQUAN_TRY_PASS(check_row(*requirement, checker, operands, context, view));
         }
     }
     return kPass;

@@ -32,12 +32,12 @@ class RuleBook {
     // SECURITY: only for questions about what else would refuse an operation, never for a block.
     Rows::value_type set_aside(std::string_view key);
 
-    // What the doors would otherwise read for every operation (Passage::once_a_block).
-    struct DoorSettings {
+    // What the postconditions would otherwise read for every operation (WriteSet::once_a_block).
+    struct PostconditionSettings {
         std::optional<bool> counts_datasets;
-        std::optional<bool> began_without_doors;
+        std::optional<bool> began_without_postconditions;
         std::optional<bool> has_former_periods;
-    } doors;
+    } postconditions;
 
   private:
     std::map<std::string, Rows, std::less<>> hooks_;

@@ -48,8 +48,8 @@ std::vector<TradeStop> find_trade_stops(const ReadView& view, const Context& con
     deal.mutable_trade_ownership()->set_asset(std::string(code));
     deal.mutable_trade_ownership()->set_seller(std::string(seller));
     *deal.mutable_trade_ownership()->mutable_price() = make_money("CNY", Amount());
-    policy::Occasion occasion(view, context, kStoppedHook, deal, {});
-    policy::RequirementCheck checker(view, context, occasion, kStopReadsMax);
+    policy::Operands operands(view, context, kStoppedHook, deal, {});
+    policy::RequirementCheck checker(view, context, operands, kStopReadsMax);
     RuleBook own_book;
     std::vector<TradeStop> found;
     for (const auto& requirement : order_rows(view, context, own_book)) {
@@ -165,8 +165,8 @@ Verdict check_listing_requirements(const ReadView& view, const Context& context,
                                    std::string_view listing) {
     wire::Operation offer;
     offer.mutable_create_listing();
-    policy::Occasion occasion(view, context, kStoppedHook, offer, listing);
-    policy::RequirementCheck checker(view, context, occasion, kStopReadsMax);
+    policy::Operands operands(view, context, kStoppedHook, offer, listing);
+    policy::RequirementCheck checker(view, context, operands, kStopReadsMax);
     RuleBook own_book;
     for (const auto& requirement : order_rows(view, context, own_book)) {
         if (!depends_on_buyer(*requirement)) {

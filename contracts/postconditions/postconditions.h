@@ -6,25 +6,25 @@
 #pragma once
 
 #include "contracts/core/explain.h"
-#include "contracts/postconditions/passage.h"
+#include "contracts/postconditions/write_set.h"
 
 namespace sanquan::contracts {
 
 // Who may hold an office, sit on a panel, make a statement or answer for an asset.
-Verdict pass_office_door(Passage& passage);
+Verdict check_office_postcondition(WriteSet& writes);
 // Content changes or appears again.
-Verdict pass_content_door(Passage& passage);
+Verdict check_content_postcondition(WriteSet& writes);
 // Data is given without an order. From rules version 4 on.
-Verdict pass_giving_door(Passage& passage);
+Verdict check_giving_postcondition(WriteSet& writes);
 // Ownership changes.
-Verdict pass_ownership_door(Passage& passage);
+Verdict check_ownership_postcondition(WriteSet& writes);
 // Trade or use is stopped.
-Verdict pass_stop_door(Passage& passage);
+Verdict check_stop_postcondition(WriteSet& writes);
 // A right is given or used.
-Verdict pass_right_door(Passage& passage);
+Verdict check_right_postcondition(WriteSet& writes);
 // Money enters or leaves an escrow, or pays for a use.
-Verdict pass_payment_door(Passage& passage);
+Verdict check_payment_postcondition(WriteSet& writes);
 // A statement is made, or something is recorded that statements are compared with.
-Verdict pass_substance_door(Passage& passage);
+Verdict check_substance_postcondition(WriteSet& writes);
 
 }  // namespace sanquan::contracts

@@ -24,11 +24,11 @@ struct Written {
     Shared<Record> after;
 };
 
-class Passage {
+class WriteSet {
   public:
     // `start` is the overlay's position before the operation.
-    Passage(const wire::Operation& op, const Context& ctx, Overlay& state, Overlay::Position start,
-            Outcome& result)
+    WriteSet(const wire::Operation& op, const Context& ctx, Overlay& state, Overlay::Position start,
+             Outcome& result)
         : operation(op),
           context(ctx),
           overlay(state),
@@ -43,8 +43,8 @@ class Passage {
     // Read the operation only for what its signers stated. Take its effects from the records.
     const wire::Operation& operation;
     const Context& context;
-    Overlay& overlay;  // what a door writes passes no door
-    Outcome& outcome;  // a door may add facts to the receipt
+    Overlay& overlay;  // what a postcondition writes is not checked again
+    Outcome& outcome;  // a postcondition may add facts to the receipt
 
     [[nodiscard]] const ReadView& before() const { return before_; }
 
@@ -57,18 +57,19 @@ class Passage {
 
     // Returns `ask()`, whose answer cannot change within a block, and asks it only once in each.
     template <typename Ask>
-    bool once_a_block(std::optional<bool> RuleBook::DoorSettings::* setting, const Ask& ask) const {
+    bool once_a_block(std::optional<bool> RuleBook::PostconditionSettings::* setting,
+                      const Ask& ask) const {
         if (context.rule_book == nullptr) {
             return ask();
         }
-        std::optional<bool>& answer = context.rule_book->doors.*setting;
+        std::optional<bool>& answer = context.rule_book->postconditions.*setting;
         if (!answer) {
             answer = ask();
         }
         return *answer;
     }
 
-    // The chain of a grant that the operation used. Several doors ask for it, and its constraints can be large.
+    // The chain of a grant that the operation used. Several postconditions ask for it, and its constraints can be large.
     const std::vector<GrantLink>& used_chain(std::string_view grant) {
         if (used_chain_.empty() || used_chain_.front().id != grant) {
             used_chain_ = grant_chain(overlay, grant);

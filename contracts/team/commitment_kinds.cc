@@ -121,85 +121,85 @@ constexpr auto kCommitmentKinds = std::to_array<CommitmentKind>({
     {StateTable::kBankAccount, &CommitmentFinder::account},
 });
 
-Verdict begin_commitment(Passage& passage, const std::string& party, ByteView name) {
-    note_commitment(passage.overlay, passage.context, party, name);
+Verdict begin_commitment(WriteSet& writes, const std::string& party, ByteView name) {
+    note_commitment(writes.overlay, writes.context, party, name);
     return kPass;
 }
 
-Verdict carry_on_commitment(const Passage& passage, const std::string& party, ByteView name) {
-    return require_commitment(passage.overlay, passage.context.time, party, name);
+Verdict carry_on_commitment(const WriteSet& writes, const std::string& party, ByteView name) {
+    return require_commitment(writes.overlay, writes.context.time, party, name);
 }
 
-Verdict track_listing(Passage& passage, const Written<wire::ListingRecord>& listing) {
+Verdict track_listing(WriteSet& writes, const Written<wire::ListingRecord>& listing) {
     if (is_put_on_sale(listing)) {
-        return begin_commitment(passage, listing.after->seller(), keys::listing(listing.id));
+        return begin_commitment(writes, listing.after->seller(), keys::listing(listing.id));
     }
     // Its approval would take the listing that it replaces off sale.
     return listing.before->status() == wire::COMPLIANCE_CHECK &&
                    listing.after->status() == wire::LISTED
-               ? carry_on_commitment(passage, listing.after->seller(), keys::listing(listing.id))
+               ? carry_on_commitment(writes, listing.after->seller(), keys::listing(listing.id))
                : kPass;
 }
 
-Verdict track_price(Passage& passage, const Written<wire::NegotiationRecord>& talks) {
+Verdict track_price(WriteSet& writes, const Written<wire::NegotiationRecord>& talks) {
     return is_price_concluded(talks)
-               ? begin_commitment(passage, talks.after->provider(), keys::negotiation(talks.id))
+               ? begin_commitment(writes, talks.after->provider(), keys::negotiation(talks.id))
                : kPass;
 }
 
-Verdict track_meter(Passage& passage, const Written<wire::MeterRecord>& meter) {
+Verdict track_meter(WriteSet& writes, const Written<wire::MeterRecord>& meter) {
     if (!meter.before) {
-        return begin_commitment(passage, meter.after->buyer(), keys::meter(meter.id));
+        return begin_commitment(writes, meter.after->buyer(), keys::meter(meter.id));
     }
     // Programs open many meters, and a closed one must not lengthen the list of commitments.
     if (meter.after->status() == wire::METER_CLOSED) {
         const Bytes key = keys::commitment(meter.after->buyer(), keys::meter(meter.id));
-        if (exists(passage.overlay, key)) {
-            passage.overlay.erase(key);
+        if (exists(writes.overlay, key)) {
+            writes.overlay.erase(key);
         }
     }
     return kPass;
 }
 
-Verdict track_draft(Passage& passage, const Written<wire::DraftRecord>& draft) {
+Verdict track_draft(WriteSet& writes, const Written<wire::DraftRecord>& draft) {
     return draft.after && draft.after->status() == wire::DRAFT_OPEN
-               ? begin_commitment(passage, passage.context.sender, keys::draft(draft.id))
+               ? begin_commitment(writes, writes.context.sender, keys::draft(draft.id))
                : kPass;
 }
 
-Verdict track_mandate(Passage& passage, const Written<wire::MandateRecord>& mandate) {
+Verdict track_mandate(WriteSet& writes, const Written<wire::MandateRecord>& mandate) {
     return mandate.before
                ? kPass
-               : begin_commitment(passage, mandate.after->grantor(), keys::mandate(mandate.id));
+               : begin_commitment(writes, mandate.after->grantor(), keys::mandate(mandate.id));
 }
 
-Verdict track_agreement(Passage& passage, const Written<wire::AgreementRecord>& offer) {
+Verdict track_agreement(WriteSet& writes, const Written<wire::AgreementRecord>& offer) {
     return offer.before
                ? kPass
-               : begin_commitment(passage, offer.after->proposer(), keys::agreement(offer.id));
+               : begin_commitment(writes, offer.after->proposer(), keys::agreement(offer.id));
 }
 
 // Registering the same account again changes no record, but it confirms that account.
-Verdict track_account(Passage& passage, const Written<wire::BankAccountRecord>& /*accounts*/) {
-    const wire::RegisterAccount& named = passage.operation.register_account();
-    const std::string& member = passage.context.sender;
+Verdict track_account(WriteSet& writes, const Written<wire::BankAccountRecord>& /*accounts*/) {
+    const wire::RegisterAccount& named = writes.operation.register_account();
+    const std::string& member = writes.context.sender;
     return named.account().empty()
                ? kPass
-               : begin_commitment(passage, member,
+               : begin_commitment(writes, member,
                                   account_commitment(member, named.currency(), named.account()));
 }
 
-Verdict track_payout(Passage& passage, const Written<wire::PayoutRecord>& payout) {
+Verdict track_payout(WriteSet& writes, const Written<wire::PayoutRecord>& payout) {
     const bool goes_on = !payout.before || (payout.before->status() == wire::PAYOUT_REQUESTED &&
                                             payout.after->status() == wire::PAYOUT_FILED);
-    return goes_on ? require_payout_account(passage.overlay, passage.context.time, *payout.after)
+    return goes_on ? require_payout_account(writes.overlay, writes.context.time, *payout.after)
                    : kPass;
 }
 
 // A complaint outlives its key. The note only tells who may withdraw it free of charge (effects.h).
-Verdict track_complaint(Passage& passage, const Written<wire::DisputeRecord>& dispute) {
-    return passage.operation.has_complain()
-               ? begin_commitment(passage, passage.context.sender, keys::dispute(dispute.id))
+Verdict track_complaint(WriteSet& writes, const Written<wire::DisputeRecord>& dispute) {
+    return writes.operation.has_complain()
+               ? begin_commitment(writes, writes.context.sender, keys::dispute(dispute.id))
                : kPass;
 }
 
@@ -224,16 +224,16 @@ bool is_price_concluded(const Written<wire::NegotiationRecord>& talks) {
            or_blank(talks.after)->state() == wire::FINALIZED;
 }
 
-Verdict track_commitments(Passage& passage) {
-    SANQUAN_TRY_PASS(passage.each<tables::Listing>(track_listing));
-    SANQUAN_TRY_PASS(passage.each<tables::Negotiation>(track_price));
-    SANQUAN_TRY_PASS(passage.each<tables::Meter>(track_meter));
-    SANQUAN_TRY_PASS(passage.each<tables::Draft>(track_draft));
-    SANQUAN_TRY_PASS(passage.each<tables::Mandate>(track_mandate));
-    SANQUAN_TRY_PASS(passage.each<tables::Agreement>(track_agreement));
-    SANQUAN_TRY_PASS(passage.each<tables::BankAccount>(track_account));
-    SANQUAN_TRY_PASS(passage.each<tables::Payout>(track_payout));
-    return passage.each<tables::Dispute>(track_complaint);
+Verdict track_commitments(WriteSet& writes) {
+    SANQUAN_TRY_PASS(writes.each<tables::Listing>(track_listing));
+    SANQUAN_TRY_PASS(writes.each<tables::Negotiation>(track_price));
+    SANQUAN_TRY_PASS(writes.each<tables::Meter>(track_meter));
+    SANQUAN_TRY_PASS(writes.each<tables::Draft>(track_draft));
+    SANQUAN_TRY_PASS(writes.each<tables::Mandate>(track_mandate));
+    SANQUAN_TRY_PASS(writes.each<tables::Agreement>(track_agreement));
+    SANQUAN_TRY_PASS(writes.each<tables::BankAccount>(track_account));
+    SANQUAN_TRY_PASS(writes.each<tables::Payout>(track_payout));
+    return writes.each<tables::Dispute>(track_complaint);
 }
 
 }  // namespace sanquan::contracts

@@ -6,7 +6,7 @@
 #include <optional>
 #include <string>
 
-#include "contracts/postconditions/passage.h"
+#include "contracts/postconditions/write_set.h"
 
 namespace sanquan::contracts {
 
@@ -27,6 +27,6 @@ bool is_price_concluded(const Written<wire::NegotiationRecord>& talks);
 
 // Records the signing keys for each commitment that the operation began. Refuses with kEndedWithKey
 // if the operation continued a commitment that has ended.
-Verdict track_commitments(Passage& passage);
+Verdict track_commitments(WriteSet& writes);
 
 }  // namespace sanquan::contracts

@@ -32,14 +32,14 @@ bool diverts_income(const wire::CreateListing& terms) {
 }
 
 // Anybody may download a sample, so this is as good as the open channel.
-bool shows_whole_file(const Passage& passage) {
-    const wire::MakeStatement& consent = passage.operation.make_statement();
+bool shows_whole_file(const WriteSet& writes) {
+    const wire::MakeStatement& consent = writes.operation.make_statement();
     if (consent.form() != "sample-consent") {
         return false;
     }
     const ByteView code = split_key(consent.subject()).id;
-    return consent.evidence() == or_blank(peek<tables::Asset>(passage.overlay, code))->content() ||
-           exists<tables::EditionOf>(passage.overlay, code, in_hex(consent.evidence()));
+    return consent.evidence() == or_blank(peek<tables::Asset>(writes.overlay, code))->content() ||
+           exists<tables::EditionOf>(writes.overlay, code, in_hex(consent.evidence()));
 }
 
 // Each overload judges one table.
@@ -56,71 +56,71 @@ struct EffectPowers {
     }
 
     // Before an asset is processed, new content only prepares it for sale and reaches no buyer.
-    static bool was_processed(const Passage& passage, ByteView code) {
-        return or_blank(peek<tables::Asset>(passage.before(), code))->stage() >= wire::PROCESSED;
+    static bool was_processed(const WriteSet& writes, ByteView code) {
+        return or_blank(peek<tables::Asset>(writes.before(), code))->stage() >= wire::PROCESSED;
     }
 
-    Verdict operator()(const Passage& passage, const Written<wire::AssetRecord>& asset) const {
+    Verdict operator()(const WriteSet& writes, const Written<wire::AssetRecord>& asset) const {
         if (!asset.before) {
-            const auto product = peek<tables::Derivation>(passage.overlay, asset.id);
+            const auto product = peek<tables::Derivation>(writes.overlay, asset.id);
             return title_if(product && product->operator_() == party &&
                             (asset.after->owners_size() > 1 || share_of(*asset.after, party) == 0));
         }
         // Administrators signed an ordered sale, and its settlement only carries it out.
         return title_if(share_of(*asset.after, party) < share_of(*asset.before, party) &&
-                        !passage.operation.has_settle_order());
+                        !writes.operation.has_settle_order());
     }
 
     // Nobody can complain about an asset after accepting it.
-    Verdict operator()(const Passage& /*passage*/, const Written<wire::OrderRecord>& order) const {
+    Verdict operator()(const WriteSet& /*writes*/, const Written<wire::OrderRecord>& order) const {
         return title_if(sells_ownership(*order.after) && order.after->buyer() == party &&
                         order.after->status() == wire::DELIVERY_ACCEPTED &&
                         or_blank(order.before)->status() != wire::DELIVERY_ACCEPTED);
     }
 
-    Verdict operator()(const Passage& /*passage*/,
+    Verdict operator()(const WriteSet& /*writes*/,
                        const Written<wire::CopyPermitRecord>& permit) const {
         return title_if(or_blank(permit.after)->title() == wire::COPY_CONSENTED);
     }
 
-    Verdict operator()(const Passage& /*passage*/, const Written<wire::GrantRecord>& grant) const {
+    Verdict operator()(const WriteSet& /*writes*/, const Written<wire::GrantRecord>& grant) const {
         const wire::GrantRecord& right = *grant.after;
         return title_if(
             !grant.before && right.order().empty() && right.holder() != party &&
             (right.exclusive() || right.right() != wire::USAGE || right.delegation_depth() > 0));
     }
 
-    Verdict operator()(const Passage& /*passage*/,
+    Verdict operator()(const WriteSet& /*writes*/,
                        const Written<wire::ListingRecord>& listing) const {
         const wire::CreateListing& terms = listing.after->terms();
         return title_if(is_put_on_sale(listing) && (terms.exclusive() || diverts_income(terms)));
     }
 
-    Verdict operator()(const Passage& passage,
+    Verdict operator()(const WriteSet& writes,
                        const Written<wire::NegotiationRecord>& talks) const {
         return title_if(is_price_concluded(talks) && talks.after->provider() == party &&
-                        peek_existing<tables::Listing>(passage.overlay, talks.after->listing())
+                        peek_existing<tables::Listing>(writes.overlay, talks.after->listing())
                             ->terms()
                             .exclusive());
     }
 
     // A source's owner that cosigns gives up its minimum price for good.
-    Verdict operator()(const Passage& passage,
+    Verdict operator()(const WriteSet& writes,
                        const Written<wire::WaiverRecord>& /*waiver*/) const {
-        return title_if(party != passage.context.sender);
+        return title_if(party != writes.context.sender);
     }
 
     // Edition 1 is the registered content, and an office's step may write the records of batches from before editions.
-    Verdict operator()(const Passage& passage, const Written<wire::EditionRecord>& edition) const {
+    Verdict operator()(const WriteSet& writes, const Written<wire::EditionRecord>& edition) const {
         return publication_if(!edition.before && edition.after->number() > 1 &&
-                              passage.context.signers.contains(edition.after->publisher()) &&
-                              was_processed(passage, edition.after->asset()));
+                              writes.context.signers.contains(edition.after->publisher()) &&
+                              was_processed(writes, edition.after->asset()));
     }
 
-    Verdict operator()(const Passage& passage,
+    Verdict operator()(const WriteSet& writes,
                        const Written<wire::CollectionRecord>& batches) const {
-        return publication_if(passage.operation.has_record_collection() &&
-                              was_processed(passage, batches.id));
+        return publication_if(writes.operation.has_record_collection() &&
+                              was_processed(writes, batches.id));
     }
 };
 
@@ -151,24 +151,24 @@ struct ClaimsGivenUp {
     const Bytes& key_id;
     std::map<std::string, Amount>& costs;
 
-    void add_escrow(const Passage& passage, ByteView order) const {
-        if (const auto escrow = peek<tables::Escrow>(passage.before(), order)) {
+    void add_escrow(const WriteSet& writes, ByteView order) const {
+        if (const auto escrow = peek<tables::Escrow>(writes.before(), order)) {
             add_cost(costs[escrow->money().currency()], amount_of(escrow->money()));
         }
     }
 
     // A seller that agrees with a complaint gives up the escrow.
-    void add_concession(const Passage& passage) const {
-        const wire::ResolveComplaint& decision = passage.operation.resolve_complaint();
-        if (decision.refund() && party == passage.context.sender &&
-            may_concede(passage.overlay, passage.context,
-                        *peek_existing<tables::Order>(passage.overlay, decision.order()))) {
-            add_escrow(passage, decision.order());
+    void add_concession(const WriteSet& writes) const {
+        const wire::ResolveComplaint& decision = writes.operation.resolve_complaint();
+        if (decision.refund() && party == writes.context.sender &&
+            may_concede(writes.overlay, writes.context,
+                        *peek_existing<tables::Order>(writes.overlay, decision.order()))) {
+            add_escrow(writes, decision.order());
         }
     }
 
     // A refund counts once, whether it came from the balance or from a deposit.
-    Verdict operator()(const Passage& /*passage*/,
+    Verdict operator()(const WriteSet& /*writes*/,
                        const Written<wire::RefundRecord>& refund) const {
         Amount& cost = costs[refund.after->refunded().currency()];
         cost = std::max(cost, fall_of(refund_borne_by(*refund.after, party),
@@ -176,45 +176,45 @@ struct ClaimsGivenUp {
         return kPass;
     }
 
-    Verdict operator()(const Passage& passage, const Written<wire::HearingRecord>& hearing) const {
+    Verdict operator()(const WriteSet& writes, const Written<wire::HearingRecord>& hearing) const {
         const auto complaint =
-            or_blank(peek<tables::Commitment>(passage.overlay, party, keys::dispute(hearing.id)));
-        if (passage.operation.has_withdraw_complaint() && hearing.after->buyer() == party &&
+            or_blank(peek<tables::Commitment>(writes.overlay, party, keys::dispute(hearing.id)));
+        if (writes.operation.has_withdraw_complaint() && hearing.after->buyer() == party &&
             std::ranges::count(complaint->keys(), key_id) == 0) {
-            add_escrow(passage, hearing.id);
+            add_escrow(writes, hearing.id);
         }
         return kPass;
     }
 
     // The ledger cannot know how many answered calls are still unclaimed, so the whole rest counts.
-    Verdict operator()(const Passage& passage, const Written<wire::MeterRecord>& meter) const {
-        if (passage.operation.close_meter().all_claimed() && meter.before->seller() == party &&
-            passage.context.time.value <= meter.before->claim_until_ms()) {
-            add_escrow(passage, meter.id);
+    Verdict operator()(const WriteSet& writes, const Written<wire::MeterRecord>& meter) const {
+        if (writes.operation.close_meter().all_claimed() && meter.before->seller() == party &&
+            writes.context.time.value <= meter.before->claim_until_ms()) {
+            add_escrow(writes, meter.id);
         }
         return kPass;
     }
 
     // The rest of a deposit goes back to the buyer of a revoked licence.
-    Verdict operator()(const Passage& passage, const Written<wire::GrantRecord>& grant) const {
+    Verdict operator()(const WriteSet& writes, const Written<wire::GrantRecord>& grant) const {
         const wire::GrantRecord& licence = *grant.after;
-        if (passage.operation.has_revoke_right() &&
+        if (writes.operation.has_revoke_right() &&
             (licence.grantor() == party ||
-             share_of(*peek_asset(passage.overlay, licence.asset()), party) > 0)) {
-            add_escrow(passage, licence.order());
+             share_of(*peek_asset(writes.overlay, licence.asset()), party) > 0)) {
+            add_escrow(writes, licence.order());
         }
         return kPass;
     }
 };
 
 template <typename... Tables, typename Guard>
-Verdict pass_each_of(Passage& passage, const Guard& guard) {
+Verdict pass_each_of(WriteSet& writes, const Guard& guard) {
     Verdict verdict;
     const auto passes = [&](Verdict one) {
         verdict = std::move(one);
         return verdict.passed();
     };
-    return (passes(passage.each<Tables>(guard)) && ...) ? kPass : verdict;
+    return (passes(writes.each<Tables>(guard)) && ...) ? kPass : verdict;
 }
 
 }  // namespace
@@ -228,19 +228,19 @@ Verdict require_power(const KeyWithPowers& key, Powers any_of) {
                   {fact("power", power_words(any_of, " or "))});
 }
 
-Verdict check_effect_powers(Passage& passage, const KeyWithPowers& key) {
-    if (shows_whole_file(passage)) {
+Verdict check_effect_powers(WriteSet& writes, const KeyWithPowers& key) {
+    if (shows_whole_file(writes)) {
         SANQUAN_TRY_PASS(require_power(key, power::kAdminister));
     }
     return pass_each_of<tables::Asset, tables::Order, tables::CopyPermit, tables::PriceWaiver,
                         tables::Grant, tables::Listing, tables::Negotiation, tables::Edition,
-                        tables::Collection>(passage, EffectPowers{key, key.record->organisation()});
+                        tables::Collection>(writes, EffectPowers{key, key.record->organisation()});
 }
 
-std::map<std::string, Amount> costs_of_key(Passage& passage, Overlay::Position start,
+std::map<std::string, Amount> costs_of_key(WriteSet& writes, Overlay::Position start,
                                            const std::string& party, const Bytes& key_id) {
-    const Overlay& overlay = passage.overlay;
-    const bool is_gross = passage.context.has(Change::kKeysLimitedByEffects);
+    const Overlay& overlay = writes.overlay;
+    const bool is_gross = writes.context.has(Change::kKeysLimitedByEffects);
     const std::string own = party + "/";
     std::map<std::string, Amount> costs;
     // This skips what the steps of a draft wrote, because each step was charged separately. Income
@@ -255,9 +255,9 @@ std::map<std::string, Amount> costs_of_key(Passage& passage, Overlay::Position s
     }
     if (is_gross) {
         const ClaimsGivenUp claims{party, key_id, costs};
-        claims.add_concession(passage);
+        claims.add_concession(writes);
         const Verdict counted =
-            pass_each_of<tables::Refund, tables::Hearing, tables::Meter, tables::Grant>(passage,
+            pass_each_of<tables::Refund, tables::Hearing, tables::Meter, tables::Grant>(writes,
                                                                                         claims);
         SANQUAN_ASSERT(counted.passed());
     }

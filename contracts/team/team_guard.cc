@@ -89,17 +89,17 @@ Verdict charge_team_key(ByteView key_id, const std::string& currency, Amount tak
     return kPass;
 }
 
-Verdict limit_team_key(Passage& passage, Overlay::Position start, const Bytes& id) {
-    const KeyWithPowers key = find_key(passage.overlay, id);
+Verdict limit_team_key(WriteSet& writes, Overlay::Position start, const Bytes& id) {
+    const KeyWithPowers key = find_key(writes.overlay, id);
     if (key.has(power::kAdminister)) {
         return kPass;
     }
-    if (passage.context.has(Change::kKeysLimitedByEffects)) {
-        SANQUAN_TRY_PASS(check_effect_powers(passage, key));
+    if (writes.context.has(Change::kKeysLimitedByEffects)) {
+        SANQUAN_TRY_PASS(check_effect_powers(writes, key));
     }
     for (const auto& [currency, cost] :
-         costs_of_key(passage, start, key.record->organisation(), id)) {
-        SANQUAN_TRY_PASS(charge_team_key(id, currency, cost, passage.context, passage.overlay));
+         costs_of_key(writes, start, key.record->organisation(), id)) {
+        SANQUAN_TRY_PASS(charge_team_key(id, currency, cost, writes.context, writes.overlay));
     }
     return kPass;
 }
@@ -143,17 +143,17 @@ Verdict check_team_powers(const wire::Operation& operation, const Context& conte
     return kPass;
 }
 
-Verdict pass_team_guard(Passage& passage, Overlay::Position start) {
-    const Context& context = passage.context;
+Verdict pass_team_guard(WriteSet& writes, Overlay::Position start) {
+    const Context& context = writes.context;
     if (context.has(Change::kCommitmentsEndWithKeys)) {
-        SANQUAN_TRY_PASS(track_commitments(passage));
+        SANQUAN_TRY_PASS(track_commitments(writes));
     }
     if (context.team_keys.empty()) {
         return kPass;
     }
-    note_team_signers(passage.operation, passage.outcome, context, passage.overlay);
-    // A new passage also sees what the doors wrote, such as the permit for a copy.
-    Passage whole(passage.operation, context, passage.overlay, start, passage.outcome);
+    note_team_signers(writes.operation, writes.outcome, context, writes.overlay);
+    // A new write set also sees what the postconditions wrote, such as the permit for a copy.
+    WriteSet whole(writes.operation, context, writes.overlay, start, writes.outcome);
     for (const Bytes& id : context.team_keys) {
         SANQUAN_TRY_PASS(limit_team_key(whole, start, id));
     }

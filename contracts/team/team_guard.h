@@ -7,7 +7,7 @@
 #pragma once
 
 #include "contracts/core/contract.h"
-#include "contracts/postconditions/passage.h"
+#include "contracts/postconditions/write_set.h"
 #include "ledger/codec/transaction.pb.h"
 
 namespace sanquan::contracts {
@@ -21,6 +21,6 @@ Verdict check_team_powers(const wire::Operation& operation, const Context& conte
 
 // Judges what was written since `start`: its effects (effects.h), and what will act later (commitment_kinds.h).
 // kKeyLacksPower, kDailySumExceeded, kEndedWithKey.
-Verdict pass_team_guard(Passage& passage, Overlay::Position start);
+Verdict pass_team_guard(WriteSet& writes, Overlay::Position start);
 
 }  // namespace sanquan::contracts

@@ -54,9 +54,9 @@ bool FrequentSigners::count(const PublicKey& key) {
     Signer& signer = signers_[key];
     ++signer.signatures;
     if (key.algorithm == KeyAlgorithm::kSm2 && signer.signatures == kSignaturesPerSeat &&
-        !signer.has_seat && free_seats_ > 0) {
-        --free_seats_;
-        signer.has_seat = true;
+        !signer.has_slot && free_slots_ > 0) {
+        --free_slots_;
+        signer.has_slot = true;
         return !signer.table;
     }
     return signer.signatures == kSignaturesPerTable && !signer.table;
@@ -65,11 +65,11 @@ bool FrequentSigners::count(const PublicKey& key) {
 void FrequentSigners::begin_period() {
     for (auto entry = signers_.begin(); entry != signers_.end();) {
         Signer& signer = entry->second;
-        if (signer.signatures >= (signer.has_seat ? 1 : kSignaturesPerTable)) {
+        if (signer.signatures >= (signer.has_slot ? 1 : kSignaturesPerTable)) {
             signer.signatures = 0;
             ++entry;
         } else {
-            free_seats_ += signer.has_seat ? 1U : 0U;
+            free_slots_ += signer.has_slot ? 1U : 0U;
             entry = signers_.erase(entry);
         }
     }

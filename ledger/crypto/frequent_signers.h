@@ -4,8 +4,8 @@
 // one period, and loses it after a period with fewer. That bounds both the number of tables and
 // the time spent building them, whatever keys the senders choose. Thread-safe.
 //
-// An SM2 table repays itself much sooner, so there are also seats for recent SM2 keys. A key takes
-// a free seat with kSignaturesPerSeat in one period, and leaves it after a period without any.
+// An SM2 table repays itself much sooner, so there are also slots for recent SM2 keys. A key takes
+// a free slot with kSignaturesPerSeat in one period, and leaves it after a period without any.
 // Nobody is displaced, because a crowd that takes turns would otherwise build tables all the time.
 //
 // The library has the last word on every signature that a table refuses.
@@ -32,10 +32,10 @@ class FrequentSigners {
     static constexpr std::size_t kSignaturesPerSeat = 4;
 
     // Holds at most 2 * `period_signatures` / kSignaturesPerTable tables: 43 MiB by default.
-    // The seats add 40 MiB.
+    // The slots add 40 MiB.
     explicit FrequentSigners(TableAlarm& alarm, std::size_t period_signatures = 8'192,
-                             TableMaker maker = make_table, std::size_t seats = 512)
-        : alarm_(alarm), period_signatures_(period_signatures), maker_(maker), free_seats_(seats) {}
+                             TableMaker maker = make_table, std::size_t slots = 512)
+        : alarm_(alarm), period_signatures_(period_signatures), maker_(maker), free_slots_(slots) {}
 
     // Answers exactly as verify() of signature.h does. Raises the alarm if a table does not, and
     // uses no table once it is raised.
@@ -48,7 +48,7 @@ class FrequentSigners {
     struct Signer {
         std::size_t signatures = 0;  // in this period
         std::shared_ptr<const SignatureTable> table;
-        bool has_seat = false;
+        bool has_slot = false;
     };
 
     // Counts a valid signature, and returns whether it earns the key a table.
@@ -60,7 +60,7 @@ class FrequentSigners {
     const std::size_t period_signatures_;
     const TableMaker maker_;
     mutable std::mutex mutex_;  // guards all below
-    std::size_t free_seats_;
+    std::size_t free_slots_;
     std::size_t signatures_ = 0;           // in this period
     std::map<PublicKey, Signer> signers_;  // ordered, because senders choose the keys
 };

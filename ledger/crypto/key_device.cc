@@ -89,8 +89,8 @@ class DeviceConnection {
 using DeviceJob = std::function<Result<Bytes>(DeviceConnection&)>;
 
 // What the callers and a device's thread share.
-struct DeviceDesk {
-    explicit DeviceDesk(DeviceAddress address) : connection(std::move(address)) {}
+struct DeviceQueue {
+    explicit DeviceQueue(DeviceAddress address) : connection(std::move(address)) {}
 
     DeviceConnection connection;  // the thread's own
     std::mutex mutex;             // guards what follows
@@ -103,33 +103,33 @@ struct DeviceDesk {
     bool is_closed = false;
 };
 
-void serve_desk(const std::shared_ptr<DeviceDesk>& desk) {
+void serve_queue(const std::shared_ptr<DeviceQueue>& queue) {
     // A signal must neither interrupt a module, nor miss the thread that waits for it.
     ::sigset_t signals;
     ::sigfillset(&signals);
     ::pthread_sigmask(SIG_BLOCK, &signals, nullptr);
-    std::unique_lock lock(desk->mutex);
+    std::unique_lock lock(queue->mutex);
     while (true) {
-        desk->changed.wait(lock, [&] { return desk->job || desk->is_closing; });
-        if (desk->is_closing) {
+        queue->changed.wait(lock, [&] { return queue->job || queue->is_closing; });
+        if (queue->is_closing) {
             break;
         }
-        const DeviceJob job = std::exchange(desk->job, nullptr);
+        const DeviceJob job = std::exchange(queue->job, nullptr);
         lock.unlock();
-        Result<Bytes> answer = job(desk->connection);
+        Result<Bytes> answer = job(queue->connection);
         lock.lock();
-        if (std::exchange(desk->is_overdue, false)) {
-            desk->is_taken = false;
+        if (std::exchange(queue->is_overdue, false)) {
+            queue->is_taken = false;
         } else {
-            desk->answer = std::move(answer);
+            queue->answer = std::move(answer);
         }
-        desk->changed.notify_all();
+        queue->changed.notify_all();
     }
     lock.unlock();
-    desk->connection.close();
+    queue->connection.close();
     lock.lock();
-    desk->is_closed = true;
-    desk->changed.notify_all();
+    queue->is_closed = true;
+    queue->changed.notify_all();
 }
 
 }  // namespace
@@ -139,17 +139,17 @@ void serve_desk(const std::shared_ptr<DeviceDesk>& desk) {
 class KeyDevice::Worker {
   public:
     explicit Worker(DeviceAddress address)
-        : desk_(std::make_shared<DeviceDesk>(std::move(address))) {}
+        : queue_(std::make_shared<DeviceQueue>(std::move(address))) {}
     Worker(const Worker&) = delete;
     Worker& operator=(const Worker&) = delete;
     ~Worker() {
         if (!thread_.joinable()) {
             return;
         }
-        std::unique_lock lock(desk_->mutex);
-        desk_->is_closing = true;
-        desk_->changed.notify_all();
-        if (desk_->changed.wait_for(lock, kClosingTime, [this] { return desk_->is_closed; })) {
+        std::unique_lock lock(queue_->mutex);
+        queue_->is_closing = true;
+        queue_->changed.notify_all();
+        if (queue_->changed.wait_for(lock, kClosingTime, [this] { return queue_->is_closed; })) {
             lock.unlock();
             thread_.join();
         } else {
@@ -157,7 +157,7 @@ class KeyDevice::Worker {
         }
     }
 
-    [[nodiscard]] const DeviceAddress& address() const { return desk_->connection.address(); }
+    [[nodiscard]] const DeviceAddress& address() const { return queue_->connection.address(); }
 
     Result<Bytes> run(DeviceJob job, Deadline deadline) {
         const auto allowed = std::min(deadline.value_or(address().timeout), address().timeout);
@@ -175,26 +175,26 @@ class KeyDevice::Worker {
   private:
     std::optional<Result<Bytes>> run_until(DeviceJob job,
                                            std::chrono::steady_clock::time_point end) {
-        DeviceDesk& desk = *desk_;
-        std::unique_lock lock(desk.mutex);
-        desk.changed.wait_until(lock, end, [&] { return !desk.is_taken || desk.is_overdue; });
-        if (desk.is_taken) {
+        DeviceQueue& queue = *queue_;
+        std::unique_lock lock(queue.mutex);
+        queue.changed.wait_until(lock, end, [&] { return !queue.is_taken || queue.is_overdue; });
+        if (queue.is_taken) {
             return std::nullopt;
         }
         if (!thread_.joinable()) {
-            thread_ = std::thread(&serve_desk, desk_);
+            thread_ = std::thread(&serve_queue, queue_);
         }
-        desk.is_taken = true;
-        desk.job = std::move(job);
-        desk.changed.notify_all();
-        desk.is_overdue =
-            !desk.changed.wait_until(lock, end, [&] { return desk.answer.has_value(); });
-        desk.is_taken = desk.is_overdue;
-        desk.changed.notify_all();
-        return std::exchange(desk.answer, std::nullopt);
+        queue.is_taken = true;
+        queue.job = std::move(job);
+        queue.changed.notify_all();
+        queue.is_overdue =
+            !queue.changed.wait_until(lock, end, [&] { return queue.answer.has_value(); });
+        queue.is_taken = queue.is_overdue;
+        queue.changed.notify_all();
+        return std::exchange(queue.answer, std::nullopt);
     }
 
-    const std::shared_ptr<DeviceDesk> desk_;
+    const std::shared_ptr<DeviceQueue> queue_;
     std::thread thread_;  // begins with the first job
 };
 

@@ -1,4 +1,4 @@
-// State keys of the door for content. Records: ledger/codec/state_content.proto.
+// State keys of the postcondition for content. Records: ledger/codec/state_content.proto.
 #pragma once
 
 #include <cstdint>

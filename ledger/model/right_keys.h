@@ -1,4 +1,4 @@
-// The state keys of the door for rights.
+// The state keys of the postcondition for rights.
 #pragma once
 
 #include "ledger/model/state_keys.h"

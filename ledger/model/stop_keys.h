@@ -1,4 +1,4 @@
-// The state keys of the door for stops (state_stop.proto). A subject is itself a state key.
+// The state keys of the postcondition for stops (state_stop.proto). A subject is itself a state key.
 #pragma once
 
 #include <cstddef>

@@ -18,20 +18,20 @@ class KeptTasks;
 namespace sanquan::node {
 
 class OfficeTasks {
-    struct Desk;
+    struct Inbox;
 
   public:
     // One office's tasks. Its other requests wait while this lives.
     class Lease {
       public:
-        Lease(const LedgerService& ledger, std::shared_ptr<Desk> desk);
+        Lease(const LedgerService& ledger, std::shared_ptr<Inbox> inbox);
 
         // The tasks, with the writes up to `height` noted. The caller updates them with the state of that block.
         reports::subjects::KeptTasks& follow(Height height);
 
       private:
         const LedgerService& ledger_;
-        std::shared_ptr<Desk> desk_;
+        std::shared_ptr<Inbox> inbox_;
         std::unique_lock<std::mutex> lock_;
     };
 
@@ -41,8 +41,9 @@ class OfficeTasks {
 
   private:
     const LedgerService& ledger_;
-    std::mutex mutex_;                                                // guards the next one
-    std::list<std::pair<std::string, std::shared_ptr<Desk>>> desks_;  // the last to ask comes first
+    std::mutex mutex_;  // guards the next one
+    std::list<std::pair<std::string, std::shared_ptr<Inbox>>>
+        inboxes_;  // the last to ask comes first
 };
 
 }  // namespace sanquan::node

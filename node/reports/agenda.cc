@@ -136,9 +136,9 @@ void Agenda::add(Duty duty, const std::string& party, const Item& item) {
 
 void Agenda::count(Duty duty, std::uint64_t items, bool are_late) {
     if (items > 0) {
-        Pile& pile = piles_[duty];
-        pile.items += items;
-        pile.late += are_late ? items : 0;
+        TaskGroup& group = groups_[duty];
+        group.items += items;
+        group.late += are_late ? items : 0;
     }
 }
 
@@ -149,18 +149,18 @@ void Agenda::add_readable(Duty duty, const std::string& party, const Item& item)
     count(duty, 1, is_late(item));
     const Wording& wording = wording_of(duty);
     const std::string& currency = item.price.currency();
-    Pile& pile = piles_[duty];
+    TaskGroup& group = groups_[duty];
     const TaskPlace place =
         task_place(duty, party, item, query_ != nullptr && query_->latest_first);
     if (query_ != nullptr &&
         (place <= query_->after || !(query_->kind.empty() || query_->kind == wording.word))) {
         return;
     }
-    if (pile.earliest.size() == rows_max_ &&
-        pile.earliest.upper_bound(place) == pile.earliest.end()) {
+    if (group.earliest.size() == rows_max_ &&
+        group.earliest.upper_bound(place) == group.earliest.end()) {
         return;
     }
-    pile.earliest[place] = {
+    group.earliest[place] = {
         place.second,
         party,
         Cell(wording.word, wording.name_zh),
@@ -174,17 +174,17 @@ void Agenda::add_readable(Duty duty, const std::string& party, const Item& item)
         item.command.empty() ? fill_in(wording.command, item) : item.command,
         item.about};
     if (query_ != nullptr) {
-        pile.earliest[place].push_back(item.title);
+        group.earliest[place].push_back(item.title);
     }
-    if (pile.earliest.size() > rows_max_) {
-        pile.earliest.erase(std::prev(pile.earliest.end()));
+    if (group.earliest.size() > rows_max_) {
+        group.earliest.erase(std::prev(group.earliest.end()));
     }
 }
 
 std::optional<TaskPlace> Agenda::cut_page() {
     std::set<TaskPlace> places;
-    for (const auto& [duty, pile] : piles_) {
-        for (const auto& row : pile.earliest) {
+    for (const auto& [duty, group] : groups_) {
+        for (const auto& row : group.earliest) {
             places.insert(row.first);
         }
     }
@@ -192,8 +192,8 @@ std::optional<TaskPlace> Agenda::cut_page() {
         return std::nullopt;
     }
     TaskPlace last = *std::next(places.begin(), static_cast<std::ptrdiff_t>(query_->limit) - 1);
-    for (auto& [duty, pile] : piles_) {
-        pile.earliest.erase(pile.earliest.upper_bound(last), pile.earliest.end());
+    for (auto& [duty, group] : groups_) {
+        group.earliest.erase(group.earliest.upper_bound(last), group.earliest.end());
     }
     return last;
 }
@@ -206,11 +206,11 @@ Tables Agenda::tables(std::string name, std::string zh) const {
                   {"late", "已逾期", kNumber},
                   {"shown", "已列出", kNumber}}};
     Rows rows;
-    for (const auto& [duty, pile] : piles_) {
+    for (const auto& [duty, group] : groups_) {
         const Wording& wording = wording_of(duty);
         counts.rows.push_back(
-            {Cell(wording.word, wording.name_zh), pile.items, pile.late, pile.earliest.size()});
-        rows.insert(pile.earliest.begin(), pile.earliest.end());
+            {Cell(wording.word, wording.name_zh), group.items, group.late, group.earliest.size()});
+        rows.insert(group.earliest.begin(), group.earliest.end());
     }
     Table items{std::move(name),
                 std::move(zh),

@@ -129,7 +129,7 @@ class Agenda {
 
   private:
     using Rows = std::map<TaskPlace, std::vector<Cell>>;
-    struct Pile {
+    struct TaskGroup {
         std::uint64_t items = 0;
         std::uint64_t late = 0;
         Rows earliest;
@@ -139,7 +139,7 @@ class Agenda {
     std::string party_;
     std::uint64_t horizon_ms_;
     std::uint64_t rows_max_;  // per duty, so that a large import cannot bury an order
-    std::map<Duty, Pile> piles_;
+    std::map<Duty, TaskGroup> groups_;
     std::map<std::string, std::set<std::string>> authorities_;
 };
 

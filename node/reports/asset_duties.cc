@@ -20,8 +20,8 @@
 #include "node/reports/holding_duties.h"
 #include "node/reports/owner_notices.h"
 #include "node/reports/steps/entrusting.h"
-#include "node/reports/steps/rehearsal.h"
 #include "node/reports/steps/series_facts.h"
+#include "node/reports/steps/simulation.h"
 
 namespace sanquan::reports {
 namespace {
@@ -93,13 +93,13 @@ struct AssetCase {
         }
     }
 
-    // The steps tell a seller to wait for the reviews as soon as its data is registered, so the desk has them by then.
+    // The steps tell a seller to wait for the reviews as soon as its data is registered, so the inbox has them by then.
     // No deadline runs yet, so the report about everybody leaves them out.
     [[nodiscard]] bool is_ripe_for_review() const {
-        const bool is_desk =
+        const bool is_inbox =
             agenda.is_paged() || (agenda.has_holdings() && !agenda.party_in_question().empty());
         return asset.stage() >= wire::PROCESSED ||
-               (is_desk && steps::has_reviewable_content(agenda.state, code, asset) &&
+               (is_inbox && steps::has_reviewable_content(agenda.state, code, asset) &&
                 contracts::no_negative_review(code, asset).passed());
     }
 

@@ -12,7 +12,7 @@
 namespace sanquan::reports {
 namespace {
 
-// The state does not say who supervises an alert. A stranger to the referral must not be able to clear the receiver's desk.
+// The state does not say who supervises an alert. A stranger to the referral must not be able to clear the receiver's inbox.
 bool is_referral_overtaken(const Agenda& agenda, const wire::StatementRecord& referral) {
     const contracts::Context& now = agenda.source.context;
     for (const auto form : {alerts::kReferralForm, alerts::kClosureForm}) {

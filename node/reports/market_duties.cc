@@ -179,7 +179,7 @@ void add_deposit(Agenda& agenda, const std::string& id, const wire::DepositRecor
     Item item{keys::order(id), id, order.asset()};
     item.price =
         contracts::make_money(deposit.price().currency(), contracts::rest_of_deposit(deposit));
-    const contracts::DepositFate fate = deposit_fate(agenda.state, now, order);
+    const contracts::DepositOutcome fate = deposit_fate(agenda.state, now, order);
     if (now.time > fate.after) {
         // After the term, the rest can be due as soon as the complaint ends. That is a second task.
         const bool has_second_step = deposit.status() == wire::DEPOSIT_DISPUTED &&

@@ -21,7 +21,7 @@
 namespace sanquan::reports {
 namespace {
 
-// SECURITY: a notice tells more than its record does, so it stands only on the reader's own desk.
+// SECURITY: a notice tells more than its record does, so it stands only in the reader's own inbox.
 bool takes_owner_notices(const Agenda& agenda) {
     return agenda.party_in_question() == agenda.source.reader.organisation &&
            (agenda.is_paged() || agenda.source.context.has(contracts::Change::kOrdersHaveAccounts));

@@ -52,7 +52,7 @@ bool has_ruling_to_appeal(const ReadView& view, const contracts::Context& now,
     }
     return now.sender == order.buyer() ? ruling->refund_basis_points < kBasisPointsWhole
                                        : ruling->refund_basis_points > 0 &&
-                                             contracts::has_stake_in(view, order, now.sender);
+                                             contracts::has_interest_in(view, order, now.sender);
 }
 
 }  // namespace

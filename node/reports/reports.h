@@ -1,4 +1,4 @@
-// The reports of docs/reference/journal.md. Each passes on the errors of its source. Called by the gateway; pure.
+// The reports of docs/reference/reports.md. Each passes on the errors of its source. Called by the gateway; pure.
 #pragma once
 
 #include <cstdint>

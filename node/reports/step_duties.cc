@@ -23,7 +23,7 @@ namespace sanquan::reports {
 namespace {
 
 // BOUND: for one request. Later assets are listed without their step, so that none is lost.
-constexpr std::size_t kRehearsedWaysMax = 100;
+constexpr std::size_t kSimulatedWaysMax = 100;
 
 Cell step_title(steps::Kind kind) {
     static const std::vector<Cell> titles{
@@ -59,7 +59,7 @@ class StepDuties {
             "listing/", [&](const std::string& /*id*/, const wire::ListingRecord& listing) {
                 note_listing(listing);
             }));
-        // A listed asset seldom has a step left, so it gets only the rehearsals that remain.
+        // A listed asset seldom has a step left, so it gets only the simulations that remain.
         for (const bool is_listed : {false, true}) {
             for (const auto& [code, candidate] : candidates_) {
                 if (candidate.listing.has_value() == is_listed) {
@@ -170,7 +170,7 @@ class StepDuties {
         }
     }
 
-    [[nodiscard]] steps::Way rehearse(const std::string& code, const Candidate& candidate) {
+    [[nodiscard]] steps::Way simulate(const std::string& code, const Candidate& candidate) {
         std::set<std::string> offices = agenda_.authorities_of(std::string(sector_of(code)));
         offices.insert(offices_.begin(), offices_.end());
         offices.insert({reader_, agenda_.governance.informatisation_authority()});
@@ -191,14 +191,14 @@ class StepDuties {
 
     void add(const std::string& code, const Candidate& candidate) {
         Item item{keys::asset(code), code, code};
-        if (ways_ == kRehearsedWaysMax) {
+        if (ways_ == kSimulatedWaysMax) {
             if (!candidate.listing) {
                 agenda_.add(Duty::kStep, reader_, item);
             }
             return;
         }
         ++ways_;
-        for (const steps::Step& step : rehearse(code, candidate).steps) {
+        for (const steps::Step& step : simulate(code, candidate).steps) {
             // One service delivers all of a seller's files, so it is asked for once, with a listing.
             const bool is_service = step.kind == steps::Kind::kServe;
             if (step.state == steps::State::kReady && std::ranges::count(step.by, reader_) > 0 &&

@@ -1,4 +1,4 @@
-// One page of what waits for the reader, for a desk with any number of tasks. Called by the gateway; pure.
+// One page of what waits for the reader, for an inbox with any number of tasks. Called by the gateway; pure.
 #pragma once
 
 #include <optional>

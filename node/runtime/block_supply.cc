@@ -26,11 +26,11 @@ void log_block_step(int step, const Chain& chain, const Block& block) {
 }
 
 void BlockSupply::build(const consensus::BuildPayload& request) {
-    if (!seat_.votes_in(request.epoch)) {
+    if (!membership_.votes_in(request.epoch)) {
         return;
     }
     parts_.executor.build(
-        request, *seat_.own, [this, view = request.view](const SharedBlock& block) {
+        request, *membership_.own, [this, view = request.view](const SharedBlock& block) {
             if (block == nullptr) {
                 return;
             }
@@ -80,7 +80,7 @@ void BlockSupply::fetch(const consensus::FetchBlock& request) {
 }
 
 void BlockSupply::fetch_missing() {
-    const auto count = static_cast<std::uint32_t>(seat_.validators.size());
+    const auto count = static_cast<std::uint32_t>(membership_.validators.size());
     for (const auto& [digest, turn] :
          execute_when_here_.due(parts_.executor.head()->height(), Strand::Clock::now())) {
         if (find(digest) != nullptr) {
@@ -89,7 +89,7 @@ void BlockSupply::fetch_missing() {
             continue;
         }
         ReplicaIndex from{static_cast<std::uint16_t>((digest.octets[0] + turn) % count)};
-        if (from == seat_.own) {
+        if (from == membership_.own) {
             from = ReplicaIndex{static_cast<std::uint16_t>((from.value + 1U) % count)};
         }
         ask(from, digest);
@@ -98,11 +98,12 @@ void BlockSupply::fetch_missing() {
 
 void BlockSupply::ask(ReplicaIndex validator, const BlockDigest& digest) {
     const SharedFrame question = encode_peer_message(FetchBlockMessage{digest});
-    if (validator.value < seat_.count()) {
-        parts_.network.send(seat_.validators[validator.value].name, Lane::kConsensus, question);
+    if (validator.value < membership_.count()) {
+        parts_.network.send(membership_.validators[validator.value].name, Lane::kConsensus,
+                            question);
     }
     const std::size_t turn = wanted_[digest]++;
-    if (turn < seat_.count()) {
+    if (turn < membership_.count()) {
         return;
     }
     // The validators have had their turns. An audit node or a former validator may still hold the block.
@@ -110,7 +111,7 @@ void BlockSupply::ask(ReplicaIndex validator, const BlockDigest& digest) {
     auto others = parts_.network.connected();
     std::erase_if(others, [this](const PeerInfo& peer) {
         return !peer.pinned ||
-               std::any_of(seat_.validators.begin(), seat_.validators.end(),
+               std::any_of(membership_.validators.begin(), membership_.validators.end(),
                            [&](const Validator& one) { return one.name == peer.name; });
     });
     if (!others.empty()) {
@@ -172,7 +173,7 @@ SharedBlock BlockSupply::find(const BlockDigest& digest) const {
 }
 
 void BlockSupply::forget_final(Epoch epoch, Height height, View view) {
-    memory_.forget_final(height, epoch == seat_.epoch ? view : View{});
+    memory_.forget_final(height, epoch == membership_.epoch ? view : View{});
     execute_when_here_.forget_final(height);
     if (memory_.empty() && execute_when_here_.size() == 0) {
         wanted_.clear();

@@ -7,10 +7,10 @@
 #include <map>
 
 #include "node/runtime/block_memory.h"
+#include "node/runtime/epoch_membership.h"
 #include "node/runtime/event_queue.h"
 #include "node/runtime/missing_blocks.h"
 #include "node/runtime/runner_parts.h"
-#include "node/runtime/seat.h"
 
 namespace sanquan::node {
 
@@ -22,8 +22,8 @@ void log_block_step(int step, const Chain& chain, const Block& block);
 
 class BlockSupply {
   public:
-    BlockSupply(const RunnerParts& parts, const Seat& seat, EventQueue& events)
-        : parts_(parts), seat_(seat), events_(events) {}
+    BlockSupply(const RunnerParts& parts, const EpochMembership& membership, EventQueue& events)
+        : parts_(parts), membership_(membership), events_(events) {}
 
     // What the replica asks for.
     void build(const consensus::BuildPayload& request);
@@ -46,7 +46,7 @@ class BlockSupply {
     [[nodiscard]] SharedBlock find(const BlockDigest& digest) const;
     [[nodiscard]] const BlockMemory& memory() const { return memory_; }
     void add_restored(const SharedBlock& block) { memory_.keep(block); }
-    void begin_epoch() { memory_.begin_epoch(seat_.epoch); }
+    void begin_epoch() { memory_.begin_epoch(membership_.epoch); }
     void forget_final(Epoch epoch, Height height, View view);
 
   private:
@@ -56,7 +56,7 @@ class BlockSupply {
     [[nodiscard]] bool is_far(const Block& block) const;
 
     const RunnerParts& parts_;
-    const Seat& seat_;
+    const EpochMembership& membership_;
     EventQueue& events_;
     BlockMemory memory_;
     MissingBlocks execute_when_here_;

@@ -127,7 +127,7 @@ void EffectsRunner::begin(const Effects& effects) {
         events_.push(consensus::NonceDrawn{draw_nonce()});
     }
     for (const auto& evidence : effects.evidence) {
-        evidence_.add(evidence, seat_);
+        evidence_.add(evidence, membership_);
     }
 }
 
@@ -164,7 +164,7 @@ void EffectsRunner::on_committed(const consensus::Certificate& finalization, Hei
 void EffectsRunner::follow_epoch() {
     const SharedExecution head = parts_.executor.head();
     const ValidatorSet& next = head->epochs->at(head->height().next()).validators;
-    if (next.epoch <= seat_.epoch || failed_) {
+    if (next.epoch <= membership_.epoch || failed_) {
         return;
     }
     const auto info = load_epoch(parts_, *head);
@@ -178,12 +178,12 @@ void EffectsRunner::follow_epoch() {
 }
 
 void EffectsRunner::enter_epoch(const ValidatorSet& validators, std::optional<ReplicaIndex> own) {
-    seat_ = {validators.epoch, validators.validators, own};
+    membership_ = {validators.epoch, validators.validators, own};
     blocks_.begin_epoch();
     log(LogLevel::kInfo, "epoch_entered",
-        {{"epoch", seat_.epoch},
-         {"validators", std::uint64_t{seat_.count()}},
-         {"role", seat_.own ? "votes" : "follows"}});
+        {{"epoch", membership_.epoch},
+         {"validators", std::uint64_t{membership_.count()}},
+         {"role", membership_.own ? "votes" : "follows"}});
 }
 
 EffectsRunner::EffectsRunner(RunnerParts parts)
@@ -196,7 +196,7 @@ EffectsRunner::EffectsRunner(RunnerParts parts)
                      blocks_.forget_final(header.epoch, header.height, certificate.subject.view);
                  },
                  [this] { follow_epoch(); }, parts_.post_to_worker}),
-      input_(parts_, seat_,
+      input_(parts_, membership_,
              {events_, blocks_, catch_up_, [this](const consensus::Message& message) {
                   return !failed_ && replica_->wants(message);
               }}) {}
@@ -262,7 +262,7 @@ void EffectsRunner::publish() {
     if (status.views_failed > views_failed_) {
         views_failed_ = status.views_failed;
         const View failed{status.view.value - 1};
-        if (seat_.own == consensus::leader_of(status.epoch, failed, seat_.count())) {
+        if (membership_.own == consensus::leader_of(status.epoch, failed, membership_.count())) {
             parts_.executor.on_own_view_failed();
         }
         log(LogLevel::kInfo, "view_failed",

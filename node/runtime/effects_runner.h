@@ -17,12 +17,12 @@
 #include "node/base/strand.h"
 #include "node/catchup/catch_up.h"
 #include "node/runtime/block_supply.h"
+#include "node/runtime/epoch_membership.h"
 #include "node/runtime/event_queue.h"
 #include "node/runtime/evidence_book.h"
 #include "node/runtime/outbox.h"
 #include "node/runtime/peer_input.h"
 #include "node/runtime/runner_parts.h"
-#include "node/runtime/seat.h"
 
 namespace sanquan::node {
 
@@ -77,12 +77,12 @@ class EffectsRunner {
     void fail_for_good(const Error& error);
 
     RunnerParts parts_;
-    Seat seat_;
+    EpochMembership membership_;
     std::optional<consensus::Replica> replica_;
     Strand strand_{"consensus"};
     EventQueue events_{strand_, parts_.tick};
-    BlockSupply blocks_{parts_, seat_, events_};
-    Outbox outbox_{parts_, seat_, events_, blocks_};
+    BlockSupply blocks_{parts_, membership_, events_};
+    Outbox outbox_{parts_, membership_, events_, blocks_};
     CatchUp catch_up_;
     PeerInput input_;
     std::atomic<bool> work_pending_{false};  // written on the strand

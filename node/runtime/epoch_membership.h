@@ -11,7 +11,7 @@
 
 namespace sanquan::node {
 
-struct Seat {
+struct EpochMembership {
     Epoch epoch;
     std::vector<Validator> validators;
     std::optional<ReplicaIndex> own;  // none: this node only follows

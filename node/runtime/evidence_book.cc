@@ -42,7 +42,7 @@ const char* evidence_word(consensus::EvidenceKind kind) {
 
 }  // namespace
 
-void EvidenceBook::add(const consensus::Evidence& evidence, const Seat& seat) {
+void EvidenceBook::add(const consensus::Evidence& evidence, const EpochMembership& membership) {
     EvidenceEntry entry;
     entry.kind = evidence_word(evidence.kind);
     std::optional<ReplicaIndex> signer;
@@ -56,8 +56,8 @@ void EvidenceBook::add(const consensus::Evidence& evidence, const Seat& seat) {
         },
         evidence.proof);
     // In another epoch, the same index may belong to an innocent validator.
-    if (signer && entry.epoch == seat.epoch && signer->value < seat.count()) {
-        entry.validator = seat.validators[signer->value].name;
+    if (signer && entry.epoch == membership.epoch && signer->value < membership.count()) {
+        entry.validator = membership.validators[signer->value].name;
     }
     // The line holds both signed halves, so that its reader can check them without this node.
     log(LogLevel::kError, "evidence",

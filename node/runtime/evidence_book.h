@@ -6,14 +6,14 @@
 
 #include "consensus/effects.h"
 #include "node/ledger_service.h"
-#include "node/runtime/seat.h"
+#include "node/runtime/epoch_membership.h"
 
 namespace sanquan::node {
 
 class EvidenceBook {
   public:
     // Logs the proof with the signer's name, and keeps the first of each signer and kind.
-    void add(const consensus::Evidence& evidence, const Seat& seat);
+    void add(const consensus::Evidence& evidence, const EpochMembership& membership);
     [[nodiscard]] std::vector<EvidenceEntry> entries() const;
 
   private:

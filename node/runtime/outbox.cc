@@ -7,9 +7,9 @@
 
 namespace sanquan::node {
 
-Outbox::Outbox(const RunnerParts& parts, const Seat& seat, EventQueue& events,
+Outbox::Outbox(const RunnerParts& parts, const EpochMembership& membership, EventQueue& events,
                const BlockSupply& blocks)
-    : parts_(parts), seat_(seat), events_(events), blocks_(blocks) {
+    : parts_(parts), membership_(membership), events_(events), blocks_(blocks) {
     if (parts.vote_key != nullptr && parts.vote_key->device()) {
         signer_ = std::make_unique<DeviceSigner>(*parts.vote_key->device());
     }
@@ -68,7 +68,7 @@ std::optional<Error> Outbox::device_fault() const {
 
 void Outbox::sign(Epoch epoch, std::optional<View> view, Bytes message,
                   std::function<void(Bytes)> on_signed) {
-    if (!seat_.votes_in(epoch)) {
+    if (!membership_.votes_in(epoch)) {
         return;
     }
     if (!signer_) {
@@ -78,7 +78,7 @@ void Outbox::sign(Epoch epoch, std::optional<View> view, Bytes message,
     // SECURITY: a replica that has fallen silent meanwhile must stay so (SPEC 8).
     auto deliver = [this, epoch, silences = silences_,
                     on_signed = std::move(on_signed)](Bytes signature) {
-        if (silences == silences_ && seat_.votes_in(epoch)) {
+        if (silences == silences_ && membership_.votes_in(epoch)) {
             on_signed(std::move(signature));
         }
     };
@@ -90,7 +90,7 @@ void Outbox::sign(Epoch epoch, std::optional<View> view, Bytes message,
 
 void Outbox::sign(const consensus::Vote& vote) {
     sign(vote.epoch, vote.view, signed_bytes(parts_.chain, vote), [this, vote](Bytes signature) {
-        events_.push(consensus::VoteSigned{{vote, *seat_.own, std::move(signature)}});
+        events_.push(consensus::VoteSigned{{vote, *membership_.own, std::move(signature)}});
         if (const SharedBlock block = blocks_.memory().find(vote.digest)) {
             log_block_step(7, parts_.chain, *block);
         }
@@ -145,8 +145,8 @@ void Outbox::send_frame(const consensus::Target& to, const SharedFrame& frame, b
     if (std::holds_alternative<consensus::Everyone>(to)) {
         parts_.network.broadcast(Lane::kConsensus, frame, followers_too);
     } else if (const auto* index = std::get_if<ReplicaIndex>(&to)) {
-        if (index->value < seat_.validators.size()) {
-            parts_.network.send(seat_.validators[index->value].name, Lane::kConsensus, frame);
+        if (index->value < membership_.validators.size()) {
+            parts_.network.send(membership_.validators[index->value].name, Lane::kConsensus, frame);
         }
     } else {
         parts_.network.send(std::get<PeerNumber>(to), Lane::kConsensus, frame);

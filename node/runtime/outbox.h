@@ -17,7 +17,7 @@ class DeviceSigner;
 
 class Outbox {
   public:
-    Outbox(const RunnerParts& parts, const Seat& seat, EventQueue& events,
+    Outbox(const RunnerParts& parts, const EpochMembership& membership, EventQueue& events,
            const BlockSupply& blocks);
     ~Outbox();
 
@@ -49,7 +49,7 @@ class Outbox {
                     bool followers_too = false);
 
     const RunnerParts& parts_;
-    const Seat& seat_;
+    const EpochMembership& membership_;
     EventQueue& events_;
     const BlockSupply& blocks_;
     std::optional<std::pair<consensus::SignedProposal, SharedFrame>> sent_;

@@ -77,8 +77,9 @@ void PeerInput::receive(const PeerInfo& peer, ConsensusMessage message) {
     }
     // No signature check is needed here: a peer can only vouch for itself.
     if (const auto* vote = std::get_if<consensus::SignedVote>(&message.message);
-        vote != nullptr && vote->vote.epoch == seat_.epoch && vote->signer.value < seat_.count() &&
-        seat_.validators[vote->signer.value].name == peer.name) {
+        vote != nullptr && vote->vote.epoch == membership_.epoch &&
+        vote->signer.value < membership_.count() &&
+        membership_.validators[vote->signer.value].name == peer.name) {
         ++votes_heard_[peer.name];
     }
     if (!to_.replica_wants(message.message)) {
@@ -131,10 +132,10 @@ bool PeerInput::take_block(const PeerInfo& peer, const consensus::Proposal& prop
 }
 
 void PeerInput::look_at_clock(const PeerInfo& peer, const Block& block) {
-    if (block.header.epoch != seat_.epoch) {
+    if (block.header.epoch != membership_.epoch) {
         return;
     }
-    const Validator& leader = seat_.validators[block.header.proposer.value];
+    const Validator& leader = membership_.validators[block.header.proposer.value];
     const TimeMs now = parts_.wall_clock();
     if (peer.pinned && leader.name == peer.name &&
         skew_.note(leader.name, block.header.time, now)) {
@@ -233,18 +234,18 @@ bool PeerInput::is_connected(const std::string& node) const {
 }
 
 void PeerInput::tell_reach(const std::string& node, bool reachable) {
-    for (std::uint16_t i = 0; i < seat_.count(); ++i) {
-        if (seat_.validators[i].name == node) {
+    for (std::uint16_t i = 0; i < membership_.count(); ++i) {
+        if (membership_.validators[i].name == node) {
             to_.events.push(consensus::ReachChanged{ReplicaIndex{i}, reachable});
         }
     }
 }
 
 void PeerInput::tell_all_reach() {
-    for (std::uint16_t i = 0; i < seat_.count(); ++i) {
-        if (ReplicaIndex{i} != seat_.own) {
-            to_.events.push(
-                consensus::ReachChanged{ReplicaIndex{i}, is_connected(seat_.validators[i].name)});
+    for (std::uint16_t i = 0; i < membership_.count(); ++i) {
+        if (ReplicaIndex{i} != membership_.own) {
+            to_.events.push(consensus::ReachChanged{ReplicaIndex{i},
+                                                    is_connected(membership_.validators[i].name)});
         }
     }
 }

@@ -33,8 +33,8 @@ struct InputReceivers {
 
 class PeerInput {
   public:
-    PeerInput(const RunnerParts& parts, const Seat& seat, InputReceivers receivers)
-        : parts_(parts), seat_(seat), to_(std::move(receivers)), skew_(parts.drift) {}
+    PeerInput(const RunnerParts& parts, const EpochMembership& membership, InputReceivers receivers)
+        : parts_(parts), membership_(membership), to_(std::move(receivers)), skew_(parts.drift) {}
 
     // From the network thread; `bytes` is the frame's size, here and below. False: no honest node sends this.
     bool on_message(const PeerInfo& peer, ConsensusMessage message, std::size_t bytes);
@@ -69,7 +69,7 @@ class PeerInput {
     [[nodiscard]] bool is_connected(const std::string& node) const;
 
     const RunnerParts& parts_;
-    const Seat& seat_;
+    const EpochMembership& membership_;
     InputReceivers to_;
     Inboxes inboxes_;
     // How many messages of each slot were verified since the replica last took events.

@@ -22,12 +22,12 @@ constexpr std::uint64_t kBehindBlocks = 64;
 constexpr auto kSettling = std::chrono::seconds(3);
 constexpr auto kForecastLineEvery = std::chrono::seconds(30);
 
-std::size_t votes_needed(const Vitals& vitals) {
+std::size_t votes_needed(const HealthReadings& vitals) {
     return consensus::quorum_size(static_cast<std::uint16_t>(vitals.validators.size()));
 }
 
 // SECURITY: the faulty validators alone must not take a node out of service, so their number of claims is skipped.
-std::uint64_t blocks_behind(const Vitals& vitals) {
+std::uint64_t blocks_behind(const HealthReadings& vitals) {
     std::vector<Height> claims = vitals.claims;
     std::ranges::sort(claims, std::greater<>());
     const std::size_t faulty = vitals.validators.size() - votes_needed(vitals);
@@ -43,7 +43,7 @@ std::string quorum_figures(const NodeHealth& health) {
 }
 
 // The peers may have pruned what this node needs, and then waiting does not help.
-std::string missing_block(const Vitals& vitals, const NodeHealth& health) {
+std::string missing_block(const HealthReadings& vitals, const NodeHealth& health) {
     constexpr std::uint64_t kUnservedMs = 2'000;
     return health.blocks_behind == 0 || vitals.awaits_snapshot || health.quiet_ms < kUnservedMs
                ? ""
@@ -51,8 +51,8 @@ std::string missing_block(const Vitals& vitals, const NodeHealth& health) {
                      ", which no peer has sent";
 }
 
-std::pair<std::string, std::string> readiness_of(const Vitals& vitals, const NodeHealth& health,
-                                                 bool is_stalled,
+std::pair<std::string, std::string> readiness_of(const HealthReadings& vitals,
+                                                 const NodeHealth& health, bool is_stalled,
                                                  std::optional<std::uint64_t> minutes_left) {
     if (!vitals.status.alarm().empty()) {
         return {vitals.status.diverged ? "diverged" : "halted", vitals.status.alarm()};
@@ -95,7 +95,7 @@ std::uint64_t whole_ms(HealthWatch::Clock::duration span) {
 
 }  // namespace
 
-void HealthWatch::look(const Vitals& vitals, Clock::time_point now) {
+void HealthWatch::look(const HealthReadings& vitals, Clock::time_point now) {
     count_votes(vitals, now);
     follow_catch_up(vitals, now);
     if (now - started_ >= kSettling) {
@@ -103,7 +103,7 @@ void HealthWatch::look(const Vitals& vitals, Clock::time_point now) {
     }
 }
 
-void HealthWatch::follow_catch_up(const Vitals& vitals, Clock::time_point now) {
+void HealthWatch::follow_catch_up(const HealthReadings& vitals, Clock::time_point now) {
     const std::uint64_t behind = blocks_behind(vitals);
     std::unique_lock lock(mutex_);
     forecast_.note(behind > kBehindBlocks ? behind : 0, now);
@@ -117,7 +117,7 @@ void HealthWatch::follow_catch_up(const Vitals& vitals, Clock::time_point now) {
         {{"height", vitals.status.height}, {"blocks_left", behind}, {"minutes_left", *minutes}});
 }
 
-void HealthWatch::count_votes(const Vitals& vitals, Clock::time_point now) {
+void HealthWatch::count_votes(const HealthReadings& vitals, Clock::time_point now) {
     const std::lock_guard lock(mutex_);
     const bool has_progressed =
         std::exchange(height_, vitals.status.height) != vitals.status.height;
@@ -157,7 +157,7 @@ void HealthWatch::on_connected(const std::string& node, bool displaces, Clock::t
     }
 }
 
-NodeHealth HealthWatch::judge(const Vitals& vitals, Clock::time_point now) const {
+NodeHealth HealthWatch::judge(const HealthReadings& vitals, Clock::time_point now) const {
     const NodeStatus& own = vitals.status;
     NodeHealth health;
     health.wrong_vote_key = vitals.validators.contains(own.name) && !vitals.has_listed_key;

@@ -18,7 +18,7 @@
 namespace sanquan::node {
 
 // What the node's parts say at one moment.
-struct Vitals {
+struct HealthReadings {
     NodeStatus status;
     std::set<std::string> listed;      // the ledger's register of nodes
     std::set<std::string> validators;  // of the next block
@@ -39,12 +39,12 @@ class HealthWatch {
         : stall_after_(stall_after), started_(now), progressed_(now) {}
 
     // Notes progress and votes since the last look, and logs what has changed.
-    void look(const Vitals& vitals, Clock::time_point now);
+    void look(const HealthReadings& vitals, Clock::time_point now);
     // `displaces`: a connection with the same key was still open.
-    // `earlier_votes`: its entry in Vitals::votes_heard at this moment.
+    // `earlier_votes`: its entry in HealthReadings::votes_heard at this moment.
     void on_connected(const std::string& node, bool displaces, Clock::time_point now,
                       std::uint64_t earlier_votes = 0);
-    [[nodiscard]] NodeHealth judge(const Vitals& vitals, Clock::time_point now) const;
+    [[nodiscard]] NodeHealth judge(const HealthReadings& vitals, Clock::time_point now) const;
 
   private:
     struct Peer {
@@ -55,8 +55,8 @@ class HealthWatch {
         std::uint64_t earlier_votes = 0;  // heard before it last connected
     };
 
-    void count_votes(const Vitals& vitals, Clock::time_point now);
-    void follow_catch_up(const Vitals& vitals, Clock::time_point now);
+    void count_votes(const HealthReadings& vitals, Clock::time_point now);
+    void follow_catch_up(const HealthReadings& vitals, Clock::time_point now);
     void log_changes(const std::string& name, const NodeHealth& health);
 
     const std::chrono::milliseconds stall_after_;

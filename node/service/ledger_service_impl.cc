@@ -83,10 +83,10 @@ NodeStatus LedgerServiceImpl::status() const {
     return status;
 }
 
-Vitals LedgerServiceImpl::vitals() const {
+HealthReadings LedgerServiceImpl::vitals() const {
     const SharedExecution head = parts_.executor.head();
     EffectsRunner::Snapshot consensus = parts_.runner.snapshot();
-    Vitals now;
+    HealthReadings now;
     now.status = status();
     now.votes_heard = std::move(consensus.votes_heard);
     now.claims = std::move(consensus.claims);

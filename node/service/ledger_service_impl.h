@@ -100,7 +100,7 @@ class LedgerServiceImpl final : public LedgerService {
     void on_writes(const std::string& peer, const WritesMessage& writes);
 
   private:
-    [[nodiscard]] Vitals vitals() const;
+    [[nodiscard]] HealthReadings vitals() const;
     // Wraps `done` so that its outcome is counted.
     OutcomeWaiters::Done tallied(OutcomeWaiters::Done done);
     // Makes sure that the waiters are looked at by then.

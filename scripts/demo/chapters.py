@@ -1,6 +1,6 @@
 """What each chapter does, and what the transcript says of it; the figures are counted on the way. `outline.py` has their order."""
 
-from . import amounts, cast, catalogue, crash, desk, governance, last_screen, market_replay, money, policy, production, proofs, refusals, stages
+from . import amounts, cast, catalogue, crash, governance, last_screen, market_replay, money, policy, production, proofs, refusals, report_screens, stages
 from .backstage import Backstage
 from .calls import Calls
 from .licences import Licences
@@ -277,7 +277,7 @@ def measure(stage, step, figures):
         raise AssertionError(f"{answer['transactions_failed']} benchmark transactions were not accepted: {answer}")
     stage.load.tally.add(answer["trades_submitted"], answer["trades_settled"])
     _, stage.load_money = money.account(stage.load)
-    desk.check_reports(stage.load, stage.load_money)
+    report_screens.check_reports(stage.load, stage.load_money)
     step.doing("stopping these nodes")
     stage.load.stop()
     return {"sales": stage.loads.sales}
@@ -302,9 +302,9 @@ def count_money(stage, step, figures):
     step.note(f"The market's trades: {tally.submitted} submitted, {tally.settled} settled, {tally.denied} refused, "
               f"{tally.not_admitted} not admitted")
     step.doing("reading the regulator's reports")
-    desk.check_reports(network, counted)
+    report_screens.check_reports(network, counted)
     step.note("The regulator's reports arrive at the same number of trades and the same balances.")
-    stage.screens = desk.read_screens(network, figures)
+    stage.screens = report_screens.read_screens(network, figures)
     stage.views = last_screen.read_views(stage)
     return {"issued": amounts.shown("CNY", counted["money_issued"]["CNY"]),
             "held": amounts.shown("CNY", counted["money_accounted_for"]["CNY"])}

@@ -31,7 +31,7 @@ def install(what: str, pins: list[str], commands: list[list[str]]) -> Path:
     folder = CACHE / f"tools-{digest.hexdigest()[:16]}"
     folder.mkdir(parents=True, exist_ok=True)
     with (folder / "lock").open("w") as lock:
-        fcntl.flock(lock, fcntl.LOCK_EX)  # ctest runs gates in parallel
+        fcntl.flock(lock, fcntl.LOCK_EX)  # ctest runs checks in parallel
         if not (folder / "installed").exists():
             print(f"Installing {what} into {folder}", flush=True)
             for name in pins:

@@ -8,7 +8,7 @@ int measure_call_load(int argc, char** argv);
 int measure_consensus(int argc, char** argv);
 int measure_contracts(int argc, char** argv);
 int measure_crypto(int argc, char** argv);
-int measure_doors(int argc, char** argv);
+int measure_postconditions(int argc, char** argv);
 int measure_invariants(int argc, char** argv);
 int measure_journal(int argc, char** argv);
 int measure_ledger(int argc, char** argv);
@@ -20,7 +20,7 @@ int main(int argc, char** argv) {
     const std::pair<const char*, int (*)(int, char**)> benchmarks[] = {
         {"blocks", measure_blocks},         {"call_load", measure_call_load},
         {"consensus", measure_consensus},   {"contracts", measure_contracts},
-        {"crypto", measure_crypto},         {"doors", measure_doors},
+        {"crypto", measure_crypto},         {"postconditions", measure_postconditions},
         {"invariants", measure_invariants}, {"journal", measure_journal},
         {"ledger", measure_ledger},         {"sealed", measure_sealed},
         {"state", measure_state},           {"voucher", measure_voucher},

@@ -1,4 +1,4 @@
-// sanquan_measure doors: what the doors cost. Two successive rules versions execute the same blocks in turn, with the policy, on one
+// sanquan_measure postconditions: what the postconditions cost. Two successive rules versions execute the same blocks in turn, with the policy, on one
 // thread and with the state in memory. Figures are per second of processor time.
 // To count instructions, run it under callgrind with --toggle-collect='*apply_block*' --dump-after='*_all()' and --rounds 1.
 #include <array>
@@ -7,7 +7,7 @@
 #include "tests/bench/market.h"
 #include "tests/bench/options.h"
 
-int measure_doors(int argc, char** argv) {
+int measure_postconditions(int argc, char** argv) {
     using sanquan::bench::Market;
     bool json = false;
     std::size_t rounds = 40;

@@ -22,7 +22,7 @@ endfunction()
 
 # ./check takes one real path through every feature. Where a guide plays that path, no second case does.
 sanquan_cases(everyday 1
-  alerts api_contract books buy_through_web_proxy catalogue_search console deals sums_agree desk edition_desk
+  alerts api_contract books buy_through_web_proxy catalogue_search console deals sums_agree table_commands edition_decisions
   import_catalogue import_inventory import_trades journal mirror monitoring month_end names_stay_private office_inspects one_escrow open_files
   chinese_messages public_story smaller_invoice titles
   papers_travel portal_serves_members publish_and_serve queries quick_start reports restored_exchange restored_ledger sell_looks_inside

@@ -29,7 +29,7 @@ def table(answer, name):
 
 
 def check_referral(play, case, suspect):
-    def desk():
+    def inbox():
         return [row["subject"] for row in table(ask(play, CYBER, "waiting"), "waiting") if row["kind"] == "referral"]
 
     name = case["id"]
@@ -38,7 +38,7 @@ def check_referral(play, case, suspect):
     referred = ask(play, AUDITOR, "case", "refer", name, "--to", CYBER, "--reason", "please look")
     expect("the receiver has a name", CYBER in referred["names"])
     ask(play, KA, "attest", "alert-closure", "--set", f"alert={name}", "--set", "reason=not mine")
-    expect("it is on the desk, whatever a stranger signs", desk() == [name])
+    expect("it is in the inbox, whatever a stranger signs", inbox() == [name])
     expect("the receiver lists it alone", [one["id"] for one in ask(play, CYBER, "case", "list")["cases"]] == [name])
     read = ask(play, CYBER, "case", "show", name)
     expect("and reads its rows", all(table(read, one) == table(case, one) != [] for one in ("journal", "movements")))
@@ -47,7 +47,7 @@ def check_referral(play, case, suspect):
     expect_refusal(play, "case-opening", "case", "open", name, "--reason", "mine", "--as", CYBER)
     closed = ask(play, CYBER, "case", "close", name, "--reason", "fined")
     ask(play, AUDITOR, "case", "show", name, "--reasons", closed["reasons_file"])
-    expect("a closed case leaves the desk", desk() == [])
+    expect("a closed case leaves the inbox", inbox() == [])
 
 
 def check_openings(play, case):
@@ -136,7 +136,7 @@ def check_file(play, case):
 
 
 def case_file(bin_dir):
-    """A case begins without an alert, reaches an authority's desk, and becomes a file that nobody can change."""
+    """A case begins without an alert, reaches an authority's inbox, and becomes a file that nobody can change."""
     with audited_network(bin_dir, kind="demo") as network:
         network.start()
         play = Play(network)

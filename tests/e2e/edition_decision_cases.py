@@ -83,7 +83,7 @@ def reprices(trade: Trade, sale: Json) -> None:
     says(trade, SELLER, ("offer", sale["listing"], "--to", BUYER, "--price", "1.00:CNY"), "sanquan offer L-", code=3)
 
 
-def edition_desk(bin_dir: str) -> None:
+def edition_decisions(bin_dir: str) -> None:
     """`approve` and `edition` decide on editions, and a repeated `offer` or `refund` acts once."""
     with Trade(bin_dir) as trade:
         (trade.home(SELLER) / "rain.csv").write_text("day 1\n")
@@ -117,4 +117,4 @@ def batch_quotas(bin_dir: str) -> None:
         expect("the bank's document may name a member by its alias", trade.balance(SELLER) == 7)
 
 
-CASES = [edition_desk, batch_quotas]
+CASES = [edition_decisions, batch_quotas]

@@ -198,7 +198,7 @@ def warns_of_an_unhosted_edition(stall: Stall, series: str) -> None:
 
 def comes_back_from_a_backup(stall: Stall, host: Service, asset: str, in_store: Hosted) -> None:
     """The folder lacks an earlier edition, and all notes about a salted object."""
-    def desk(party: str) -> str:
+    def inbox(party: str) -> str:
         return str(stall.play.cli("waiting", "--as", party).stdout)
 
     def doctor(profile: object, *words: str) -> str:
@@ -211,14 +211,14 @@ def comes_back_from_a_backup(stall: Stall, host: Service, asset: str, in_store: 
     min((stall.folder / "hosted" / stall.owner / "editions" / asset).iterdir(), key=lambda file: file.stat().st_mtime).unlink()
     host.start()
     advice = f"sanquan serve upload {asset}"
-    wait_for(lambda: f"the seller is told: {desk(stall.owner)}", lambda: advice in desk(stall.owner))
-    expect("so is the host", f"Ask {stall.owner} to upload" in desk(EX))
+    wait_for(lambda: f"the seller is told: {inbox(stall.owner)}", lambda: advice in inbox(stall.owner))
+    expect("so is the host", f"Ask {stall.owner} to upload" in inbox(EX))
     expect("the server's doctor names the edition", "delivered: 1 (missing: 1," in doctor(stall.folder.parents[2], "--as", EX))
     expect("the office's doctor asks the server", "missing or damaged" in doctor(stall.network.root))
     expect("only that file is missing", "sanquan_serve_stock_missing 1\n" in stall.get("/metrics")[1])
     expect("the folder remembers a block", (stall.folder / "last-block").exists())
     stall.play.cli("serve", "upload", "--as", stall.owner)
-    wait_for("the upload mends it", lambda: advice not in desk(stall.owner))
+    wait_for("the upload mends it", lambda: advice not in inbox(stall.owner))
 
 
 def deletes_a_stopped_edition(stall: Stall, asset: str) -> None:

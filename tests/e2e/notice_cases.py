@@ -168,7 +168,7 @@ def check_complaint(company: Company, server: MailServer) -> None:
         orders = [{"place_order": terms | {"client_reference": play.unique()}} for _ in range(70)]
         play.cli("submit", "--file", "-", stdin=json.dumps({"as": company.id, "operations": orders}))
     text = mails_to("long@x.invalid")
-    expect("a long desk loses no task", "The buyer complains" in text and text.count("Deliver order") == 210)
+    expect("a long inbox loses no task", "The buyer complains" in text and text.count("Deliver order") == 210)
 
 
 class MailPortal:

@@ -3,7 +3,7 @@
 import hashlib
 import json
 
-from edition_desk_cases import SECRECY, says
+from edition_decision_cases import SECRECY, says
 from network import expect
 from trade_fixture import BUYER, SELLER, TERMS, Trade
 

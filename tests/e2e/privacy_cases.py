@@ -89,7 +89,7 @@ def investigate(trade: Trade) -> str:
     case = str(json.loads(opened.stdout)["id"])
     file = trade.home(CYBER) / "reasons.json"
     trade.run(AUDITOR, "case", "refer", case, "--to", CYBER, "--reason", f"{WORD}-referral", "-o", file)
-    expect("the desk shows no digest", "salted" not in trade.run(CYBER, "waiting").stdout)
+    expect("the inbox shows no digest", "salted" not in trade.run(CYBER, "waiting").stdout)
     honest = file.read_text()
     reason = json.loads(honest)["reasons"][0]
     shifted = {"salt": reason["salt"] + reason["text"][:2], "text": reason["text"][2:]}

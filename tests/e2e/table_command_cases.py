@@ -84,7 +84,7 @@ def whole_answers(ask, references):
     expect(f"the statement closes after its last page: {screen[-500:]}", re.search(r"期末余额.*CNY 5,010\.00\n", screen))
 
 
-def desk(bin_dir):
+def table_commands(bin_dir):
     """Answers of several pages arrive whole, and a mistyped question is never answered with an empty table."""
     with Network(bin_dir, validators=1, kind="demo") as network:
         def ask(*words, check=True):
@@ -104,4 +104,4 @@ def desk(bin_dir):
             expect(f"{flags} is refused: {done.stdout}", done.returncode != 0 and done.stderr and not done.stdout)
 
 
-CASES = [quick_start, sell_product, desk]
+CASES = [quick_start, sell_product, table_commands]

@@ -103,7 +103,7 @@ class Shares {
     struct Claim {
         std::uint64_t granted_points = 0;
         std::uint64_t default_points = 0;  // counts once, however many sources the owner has
-        std::uint64_t least_price = 0;
+        std::uint64_t minimum_price = 0;
         bool may_get_nothing = false;
 
         [[nodiscard]] std::uint64_t points() const {
@@ -123,13 +123,13 @@ class Shares {
         const auto product = board.read_before<wire::AssetRecord>(keys::asset(payment.asset));
         for (const auto& [id, grant] : sources_of(board, payment.asset, payment.grant)) {
             const wire::GrantRight& terms = root_terms(board, grant);
-            // A least price binds the holder's customers. The owners have set the holder's own price themselves.
+            // A minimum price binds the holder's customers. The owners have set the holder's own price themselves.
             const bool is_direct_use =
                 (terms.right() == wire::USAGE ||
                  (grant == payment.grant && payment.payer == terms.holder() &&
                   board.waives(Waiver::kOwnUse))) &&
                 board.grant(grant).parent().empty();
-            const std::uint64_t least_price = is_direct_use ? 0 : fen(terms.price_min().amount());
+            const std::uint64_t minimum_price = is_direct_use ? 0 : fen(terms.price_min().amount());
             const auto asset = board.read_before<wire::AssetRecord>(keys::asset(id));
             for (const auto& owner : asset.owners()) {
                 Claim& claim = claims.of_owners[owner.organisation()];
@@ -141,7 +141,7 @@ class Shares {
                                          share_of(product, {owner.organisation()}) >= by_default &&
                                          board.waives(Waiver::kPaidAsCoOwner);
                 claim.default_points = std::max(claim.default_points, is_replaced ? 0 : by_default);
-                claim.least_price = std::max(claim.least_price, least_price);
+                claim.minimum_price = std::max(claim.minimum_price, minimum_price);
                 if (id != payment.asset && share_of(product, {owner.organisation()}) > 0) {
                     const std::uint64_t points =
                         terms.owners_basis_points() * owned / kBasisPointsWhole +
@@ -167,7 +167,7 @@ class Shares {
         const auto own = claims.of_owners.find(seller);
         if (own != claims.of_owners.end() && board.asset(claims.payment.asset).derived() &&
             board.waives(Waiver::kPromisedAway)) {
-            own->second = {.least_price = own->second.least_price, .may_get_nothing = true};
+            own->second = {.minimum_price = own->second.minimum_price, .may_get_nothing = true};
         }
     }
 
@@ -193,7 +193,7 @@ class Shares {
 
     static std::string find_unmet(const Board& board, const Claims& claims) {
         const Payment& payment = claims.payment;
-        // The order has already paid the least price for its licence.
+        // The order has already paid the minimum price for its licence.
         const bool is_extra = !board.grant(payment.grant).order().empty();
         // Nobody is rounded down to nothing, as long as the price has a fen for each owner.
         const std::uint64_t paid = payment.price - claims.refunded;
@@ -202,9 +202,9 @@ class Shares {
             if (!board.is_honest(party) || party == payment.payer) {
                 continue;
             }
-            if (payment.price < claim.least_price && !is_extra) {
-                return fill("% set a least price of % fen, and % was sold for %.",
-                            {party, claim.least_price, payment.asset, payment.price});
+            if (payment.price < claim.minimum_price && !is_extra) {
+                return fill("% set a minimum price of % fen, and % was sold for %.",
+                            {party, claim.minimum_price, payment.asset, payment.price});
             }
             const std::uint64_t exact = paid * claim.points() / kBasisPointsWhole;
             const std::uint64_t due = std::max(claim.may_get_nothing ? 0 : least, exact);

@@ -205,7 +205,7 @@ GATES = {
          ["pages/shop/planted.ts:3", "shop may not import inbox"]),
         ("page loads a page", planted(f"{CONSOLE}/pages/shop/Planted.vue", "<script>import('../inbox/TaskRow.vue')</script>\n"),
          ["Planted.vue:1", "shop may not import inbox"]),
-        ("frame imports a shared part", planted(f"{CONSOLE}/frame/planted.ts", "import '../shared/forms/desk.css';\n"),
+        ("frame imports a shared part", planted(f"{CONSOLE}/frame/planted.ts", "import '../shared/forms/ui.css';\n"),
          ["frame/planted.ts:1", "comes later in the folder order"]),
         ("against the shared order", planted(f"{CONSOLE}/shared/forms/planted.ts", "export * from '../orders/view';\n"),
          ["forms/planted.ts:1", "comes later in the folder order"]),

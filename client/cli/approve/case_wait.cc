@@ -68,7 +68,7 @@ Result<OfficeQueue> await_cases(Context& context, client::LedgerClient& ledger,
         auto queue = subjects.empty() ? load_office_queue(context, ledger, ripeness_time(context),
                                                           flags.limit, flags.from)
                                       : load_named_cases(context, ledger, subjects);
-        // This reads the whole desk, so a wait does it only once.
+        // This reads the whole inbox, so a wait does it only once.
         if (queue && subjects.empty() && flags.from.empty() && told.empty()) {
             SANQUAN_TRY(add_extension_cases(context, ledger, flags.limit, *queue));
         }

@@ -17,7 +17,7 @@
 #include "client/support/directory.h"
 #include "client/support/money_text.h"
 #include "client/support/progress.h"
-#include "client/support/quota_trial.h"
+#include "client/support/quota_dry_run.h"
 #include "client/support/read_file.h"
 #include "client/support/reader.h"
 #include "client/support/visible.h"
@@ -120,7 +120,7 @@ Status send_invoices(Context& context, trade::Ledger& ledger,
     Progress progress(context, context.say("recording invoices", "正在登记发票"));
     for (std::size_t done = 0; done < invoices.size();) {
         trade::Submission batch{.operations = {}, .mode = wire::ATOMIC};
-        Trial room;
+        DryRun room;
         for (const wire::RecordInvoice& invoice : invoices.subspan(done)) {
             wire::Operation operation;
             *operation.mutable_record_invoice() = invoice;

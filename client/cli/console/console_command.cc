@@ -85,7 +85,7 @@ Status run_console(Context& context, const ConsoleFlags& flags) {
                                      "控制台运行期间，将交付 {0} 的文件。", visible(seller)));
         }
     };
-    SANQUAN_TRY_ASSIGN(const auto papers, portal::PaperPost::open(context, flags.papers));
+    SANQUAN_TRY_ASSIGN(const auto papers, portal::PaperProxy::open(context, flags.papers));
     Status served = portal::run_local_console(
         context, {flags.port, flags.bank_folder, announce, tell_resumed, papers}, std::move(files));
     if (!served) {

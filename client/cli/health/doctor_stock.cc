@@ -76,7 +76,7 @@ void ask_about_stock(Context& context, const std::string& organisation, bool is_
                             {"Files of this delivery service are missing or damaged.",
                              "该交付服务有文件缺失或已损坏。"},
                             bilingual("Run `sanquan doctor` in the server's profile, or see your "
-                                      "desk: sanquan waiting --as {0}",
+                                      "inbox: sanquan waiting --as {0}",
                                       "请在服务器的配置目录中运行 `sanquan "
                                       "doctor`，或查看待办：sanquan waiting --as {0}",
                                       organisation)});

@@ -10,14 +10,14 @@ namespace sanquan::cli {
 namespace {
 
 constexpr auto kSpentQuotaTrusted = std::chrono::seconds(2);
-// A trial is a courtesy, so a silent node must not delay the sending for long.
-constexpr auto kTrialNodeWait = std::chrono::seconds(2);
+// A dry run is a courtesy, so a silent node must not delay the sending for long.
+constexpr auto kDryRunNodeWait = std::chrono::seconds(2);
 
 bool is_refused_by_quota(const api::OperationResult& result) {
     return refusing_quota(result).has_value();
 }
 
-// Only a bank books money, and its quota is far beyond what a trial can hold.
+// Only a bank books money, and its quota is far beyond what a dry run can hold.
 bool is_bank_booking(const wire::Operation& operation) {
     return operation.has_issue_money() || operation.has_redeem_money();
 }
@@ -27,12 +27,12 @@ wire::TransactionBody parsed_body(const Bytes& bytes) {
     return body.ParseFromString(bytes) ? body : wire::TransactionBody();
 }
 
-Trial trial_of(const wire::TransactionBody& body) {
-    Trial trial;
+DryRun dry_run_of(const wire::TransactionBody& body) {
+    DryRun dry_run;
     for (const wire::Operation& operation : body.operations()) {
-        trial.add(operation);
+        dry_run.add(operation);
     }
-    return trial;
+    return dry_run;
 }
 
 std::string needs_of(const wire::TransactionBody& body) {
@@ -49,13 +49,13 @@ std::string needs_of(const wire::TransactionBody& body) {
 
 }  // namespace
 
-api::ListOfOperationResult QuotaGuard::try_as(const std::string& sender, const Trial& trial) {
+api::ListOfOperationResult QuotaGuard::try_as(const std::string& sender, const DryRun& dry_run) {
     auto ledger = open_ledger(context_, sender);
     if (!ledger) {
         return {};
     }
-    const auto status = ledger->get("/v1/status", kTrialNodeWait);
-    return status || status.error().code == Code::kRateLimited ? trial.run(*ledger, sender)
+    const auto status = ledger->get("/v1/status", kDryRunNodeWait);
+    return status || status.error().code == Code::kRateLimited ? dry_run.run(*ledger, sender)
                                                                : api::ListOfOperationResult();
 }
 
@@ -64,7 +64,7 @@ bool QuotaGuard::admits(const BuiltTransaction& built) {
     if (body.operations_size() < 2 || std::ranges::all_of(body.operations(), is_bank_booking)) {
         return true;
     }
-    const auto results = try_as(built.sender, trial_of(body));
+    const auto results = try_as(built.sender, dry_run_of(body));
     const auto first = std::ranges::find_if(results, is_refused_by_quota);
     if (first == results.end()) {
         return true;
@@ -81,7 +81,7 @@ void QuotaGuard::foresee(std::istream& input, OperationFile& source) {
     if (start < 0) {
         return;
     }
-    Trial trial;
+    DryRun dry_run;
     std::string sender;
     std::vector<std::uint64_t> line_of_operation;
     std::uint64_t line = 0;
@@ -91,7 +91,7 @@ void QuotaGuard::foresee(std::istream& input, OperationFile& source) {
         if (text.find_first_not_of(" \t\r") == std::string::npos) {
             continue;
         }
-        // A trial has one sender, and another one's line might free a place.
+        // A dry run has one sender, and another one's line might free a place.
         const auto built = source.build_line(text);
         if (!built || (!sender.empty() && built->sender != sender)) {
             break;
@@ -99,13 +99,14 @@ void QuotaGuard::foresee(std::istream& input, OperationFile& source) {
         sender = built->sender;
         const wire::TransactionBody body = parsed_body(built->transaction.body);
         for (const wire::Operation& operation : body.operations()) {
-            goes_on = goes_on && !is_bank_booking(operation) && trial.add(operation);
-            line_of_operation.resize(trial.size(), line);
+            goes_on = goes_on && !is_bank_booking(operation) && dry_run.add(operation);
+            line_of_operation.resize(dry_run.size(), line);
         }
     }
     input.clear();
     input.seekg(start);
-    const auto results = trial.size() < 2 ? api::ListOfOperationResult() : try_as(sender, trial);
+    const auto results =
+        dry_run.size() < 2 ? api::ListOfOperationResult() : try_as(sender, dry_run);
     if (const auto first = std::ranges::find_if(results, is_refused_by_quota);
         first != results.end()) {
         first_doubtful_line_ = line_of_operation.at(
@@ -130,7 +131,7 @@ std::optional<Error> QuotaGuard::hold(const client::SubmitTask& task) {
     if (const auto known = spent_.find(needs); known != spent_.end()) {
         return known->second;
     }
-    const auto results = try_as(body.sender(), trial_of(body));
+    const auto results = try_as(body.sender(), dry_run_of(body));
     const auto first = std::ranges::find_if(results, is_refused_by_quota);
     const bool is_all_refused = std::ranges::all_of(results, is_refused_by_quota);
     if (first == results.end() || (!is_all_refused && body.mode() != wire::ATOMIC)) {

@@ -16,7 +16,7 @@
 #include "client/cli/operations/operation_file.h"
 #include "client/cli/shell/command.h"
 #include "client/lib/bulk_submitter.h"
-#include "client/support/quota_trial.h"
+#include "client/support/quota_dry_run.h"
 
 namespace sanquan::cli {
 
@@ -35,11 +35,11 @@ class QuotaGuard {
     void note(const boost::json::object& line);
 
   private:
-    api::ListOfOperationResult try_as(const std::string& sender, const Trial& trial);
+    api::ListOfOperationResult try_as(const std::string& sender, const DryRun& dry_run);
 
     Context& context_;
     std::uint64_t first_doubtful_line_ = UINT64_MAX;
-    // What the latest trials found, by sender and need. It spares a long file one trial per line.
+    // What the latest dry runs found, by sender and need. It spares a long file one dry run per line.
     std::map<std::string, Error> spent_;
     std::chrono::steady_clock::time_point spent_until_;
 };

@@ -120,7 +120,7 @@ std::string sum_lines(const Context& context, const wire::RecordUse& use) {
                            "（在规则版本 1 下，每个收费的授权方各收取一次）"));
 }
 
-std::string least_price_lines(const Context& context, const wire::GrantRight& grant) {
+std::string minimum_price_lines(const Context& context, const wire::GrantRight& grant) {
     std::string text;
     if (grant.has_call_price_min()) {
         wire::CallOffer least;
@@ -410,7 +410,7 @@ std::string SigningTerms::text_of(const wire::LiftFreeze& lifting) {
 }
 
 std::string SigningTerms::text_of(const wire::GrantRight& grant) {
-    std::string text = least_price_lines(context_, grant);
+    std::string text = minimum_price_lines(context_, grant);
     if (grant.lowers_terms()) {
         text += term_line(paint(
             context_, 'y',

@@ -334,8 +334,8 @@ Status dry_run(Context& context, const SubmitFlags& flags) {
                                                       {{"body", to_hex(built.transaction.body)},
                                                        {"signatures", std::move(signatures)}}));
     show(context, answer, receipt_text(context, answer));
-    SANQUAN_TRY_ASSIGN(const auto trial, api::DryRun::read(answer));
-    if (!trial.accepted()) {
+    SANQUAN_TRY_ASSIGN(const auto tried, api::DryRun::read(answer));
+    if (!tried.accepted()) {
         context.exit = ExitCode::kRefused;
     }
     return {};

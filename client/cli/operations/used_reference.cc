@@ -2,16 +2,16 @@
 
 #include "client/api/answers.h"
 #include "client/support/patience.h"
-#include "client/support/quota_trial.h"
+#include "client/support/quota_dry_run.h"
 
 namespace sanquan::cli {
 
 Result<std::string> load_reference_use(client::LedgerClient& ledger, const std::string& sender,
                                        const wire::Operation& operation) {
-    Trial trial;
-    trial.add(operation);
+    DryRun dry_run;
+    dry_run.add(operation);
     SANQUAN_TRY_ASSIGN(const auto answer, api::DryRun::read(ask_patiently([&] {
-                           return ledger.post(kDryRunTarget, trial.request(sender));
+                           return ledger.post(kDryRunTarget, dry_run.request(sender));
                        })));
     for (const auto& result : answer.receipt().results()) {
         for (const auto& fact : result.facts()) {

@@ -45,10 +45,10 @@ struct CaseFlags {
 };
 
 // One run of one of the commands.
-class CaseDesk {
+class CaseCommand {
   public:
-    CaseDesk(Context& context, const CaseFlags& flags, client::LedgerClient& reader,
-             trade::Ledger& ledger, CaseReasons reasons)
+    CaseCommand(Context& context, const CaseFlags& flags, client::LedgerClient& reader,
+                trade::Ledger& ledger, CaseReasons reasons)
         : context_(context),
           flags_(flags),
           reader_(reader),
@@ -426,14 +426,14 @@ class CaseDesk {
     bool has_signed_ = false;
 };
 
-Status run_case(Context& context, const CaseFlags& flags, Status (CaseDesk::*run)()) {
+Status run_case(Context& context, const CaseFlags& flags, Status (CaseCommand::*run)()) {
     SANQUAN_TRY_ASSIGN(const auto* profile, context.profile());
     SANQUAN_TRY_ASSIGN(auto reader, open_ledger(context, flags.as));
     SANQUAN_TRY_ASSIGN(const auto ledger, trade::connect_ledger(context, flags.as, kCasePatience));
     // Backups save the folder of evidence.
     const auto folder = profile->keys_dir / ".." / "evidence" / "cases" / ledger->member().id;
-    return (CaseDesk(context, flags, reader, *ledger,
-                     {context, profile->chain, folder.lexically_normal()}).*
+    return (CaseCommand(context, flags, reader, *ledger,
+                        {context, profile->chain, folder.lexically_normal()}).*
             run)();
 }
 
@@ -462,7 +462,7 @@ void add_case_commands(Subcommand& app, Context& context) {
     auto* group = app.add_group("case", "Open, hand over and save a supervisor's cases",
                                 "立案、移交案件和保存案卷", "sanquan case list --as regulator");
     const auto add = [&](const char* name, const char* english, const char* chinese,
-                         const char* example, Status (CaseDesk::*run)(),
+                         const char* example, Status (CaseCommand::*run)(),
                          std::initializer_list<OptionRow> options) {
         auto* command = group->add_command(name, english, chinese, example);
         command->add_options(options);
@@ -483,7 +483,7 @@ void add_case_commands(Subcommand& app, Context& context) {
                            "行业主管部门所辖行业（默认取案件的行业）"};
     auto* opener = add("open", "Open a case that cites rows of the journal", "立案并引用相关流水",
                        "sanquan case open --party lake-ferry --reason 'sham sales' --as regulator",
-                       &CaseDesk::open,
+                       &CaseCommand::open,
                        {{"row", &flags->rows, "Rows to cite, or cases whose rows to cite",
                          "要引用的流水号，或要引用其流水的案件"},
                         reason,
@@ -494,29 +494,29 @@ void add_case_commands(Subcommand& app, Context& context) {
     add_case_filter(*opener, *flags);
     auto* lister =
         add("list", "List cases and alerts, newest first", "列出案件和预警，最新的在前",
-            "sanquan case list --status open --as regulator", &CaseDesk::list,
+            "sanquan case list --status open --as regulator", &CaseCommand::list,
             {{"--status", &flags->filter["status"], "open, handed-over or closed",
               "open、handed-over 或 closed"},
              {"--mine", &flags->only_mine, "Only those handed to you", "仅限移交本方的案件"}});
     add_case_filter(*lister, *flags);
     add("show", "Show a case and the rows that it cites", "查看案件及所引流水",
-        "sanquan case show 812.0.0.0-0 --reasons reasons.json --as regulator", &CaseDesk::read,
+        "sanquan case show 812.0.0.0-0 --reasons reasons.json --as regulator", &CaseCommand::read,
         {id, files, out});
     add("refer", "Hand a case to an authority, which can then read its rows",
         "将案件移交主管部门，该部门即可查阅所引流水",
         "sanquan case refer 812.0.0.0-0 --to secrecy-authority --reason leak --as regulator",
-        &CaseDesk::decide,
+        &CaseCommand::decide,
         {id,
          {"--to", &flags->receiver, "The authority", "接收部门", mandatory(), refuse_empty_value},
          reason,
          sector,
          out});
     add("close", "Close a case", "结案",
-        "sanquan case close 812.0.0.0-0 --reason 'no offence' --as regulator", &CaseDesk::decide,
+        "sanquan case close 812.0.0.0-0 --reason 'no offence' --as regulator", &CaseCommand::decide,
         {id, reason, sector, out});
     add("save", "Sign a case and save it as one file, with its proofs",
         "签署案卷，连同证明保存为一个文件",
-        "sanquan case save 812.0.0.0-0 -o case.html --as regulator", &CaseDesk::save,
+        "sanquan case save 812.0.0.0-0 -o case.html --as regulator", &CaseCommand::save,
         {id,
          files,
          {"-o,--out", &flags->out, "The file (default: case-ID.html)",

@@ -5,7 +5,7 @@
 
 namespace sanquan::cli {
 
-void add_desk_commands(Subcommand& app, Context& context);
+void add_report_commands(Subcommand& app, Context& context);
 void add_trace_command(Subcommand& app, Context& context);
 
 }  // namespace sanquan::cli

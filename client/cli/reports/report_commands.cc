@@ -13,13 +13,13 @@ namespace {
 constexpr std::size_t kTerminalRows = 50;
 constexpr const char* kScreenItemsPerKind = "20";
 
-struct DeskFlag {
+struct ReportFlag {
     std::string_view name;  // also the route's parameter
     const char* english;
     const char* chinese;
 };
 
-constexpr DeskFlag kDeskFlags[] = {
+constexpr ReportFlag kReportFlags[] = {
     {"day", "One day: 2026-12-01, today or yesterday", "某一天：2026-12-01、今天或昨天"},
     {"from", "Start: a date, a time, yesterday, -7d or a height",
      "起点：日期、时间、昨天、-7d 或高度"},
@@ -49,7 +49,7 @@ enum class Paging : std::uint8_t {
     kLimited,  // as many rows as the user wants
 };
 
-struct DeskCommand {
+struct ReportCommand {
     const char* name;
     const char* english;
     const char* chinese;
@@ -63,7 +63,7 @@ struct DeskCommand {
     const char* kind = "";     // makes the command a shortcut for these rows of the journal
 };
 
-constexpr DeskCommand kDeskCommands[] = {
+constexpr ReportCommand kReportCommands[] = {
     {"journal", "List everything that happened, in order", "按顺序列出全部业务流水",
      "--as regulator --day today --order desc --limit 20",
      "party asset sector kind code reference order", Paging::kLimited,
@@ -95,7 +95,7 @@ constexpr DeskCommand kDeskCommands[] = {
      "Nothing is waiting for you.\n", "暂无待办事项。\n"},
 };
 
-constexpr DeskCommand kDeskReports[] = {
+constexpr ReportCommand kReportSubcommands[] = {
     {"market-day", "Volume, gross and net value, prices, top traders and refusals",
      "市场日报：成交量、总额与净额、价格、排名和拒绝原因", "--as regulator --day yesterday",
      "sector top", Paging::kNone, "No trades in this period.\n", "该时段内没有成交。\n"},
@@ -153,7 +153,7 @@ std::vector<std::string> words_in(const std::string& text) {
     return words;
 }
 
-void add_row_flags(Subcommand& app, const Context& context, const DeskCommand& command,
+void add_row_flags(Subcommand& app, const Context& context, const ReportCommand& command,
                    TableQuery& query) {
     if (command.paging == Paging::kLimited) {
         app.add_options(
@@ -221,8 +221,8 @@ Status print_account_statement(Context& context, const TableQuery& plain) {
     return is_beyond_node && !plain.has_details ? print_tables(context, plain) : printed;
 }
 
-void add_desk_command(Subcommand& parent, Context& context, const DeskCommand& command,
-                      const std::string& route, const std::string& prefix) {
+void add_report_command(Subcommand& parent, Context& context, const ReportCommand& command,
+                        const std::string& route, const std::string& prefix) {
     const auto query = std::make_shared<TableQuery>();
     query->path = route + (*command.kind == '\0' ? command.name : "journal");
     query->typed["kind"] = command.kind;
@@ -234,7 +234,7 @@ void add_desk_command(Subcommand& parent, Context& context, const DeskCommand& c
     app->add_options(
         {{"--as", &query->layout.as, "Ask as this organisation", "以该机构的身份查询"}});
     for (const std::string& name : words_in(std::string("day from to at ") + command.flags)) {
-        const DeskFlag& flag = *std::ranges::find(kDeskFlags, name, &DeskFlag::name);
+        const ReportFlag& flag = *std::ranges::find(kReportFlags, name, &ReportFlag::name);
         app->add_option("--" + name, query->typed[name], context.say(flag.english, flag.chinese))
             ->check(
                 [&context](const std::string& value) -> std::string {
@@ -263,15 +263,15 @@ void add_desk_command(Subcommand& parent, Context& context, const DeskCommand& c
 
 }  // namespace
 
-void add_desk_commands(Subcommand& app, Context& context) {
-    for (const DeskCommand& command : kDeskCommands) {
-        add_desk_command(app, context, command, "/v1/", "sanquan ");
+void add_report_commands(Subcommand& app, Context& context) {
+    for (const ReportCommand& command : kReportCommands) {
+        add_report_command(app, context, command, "/v1/", "sanquan ");
     }
     auto* reports = app.add_group(
         "report", "Reports on the market, the catalogue, money and alerts",
         "市场、目录、资金和预警报表", "sanquan report market-day --as regulator --day yesterday");
-    for (const DeskCommand& command : kDeskReports) {
-        add_desk_command(*reports, context, command, "/v1/reports/", "sanquan report ");
+    for (const ReportCommand& command : kReportSubcommands) {
+        add_report_command(*reports, context, command, "/v1/reports/", "sanquan report ");
     }
 }
 

@@ -381,16 +381,16 @@ void add_end_and_exchange(const Context& context, const trade::Sale& sale,
     }
 }
 
-std::string least_call_price_text(const Context& context, const trade::SellingParty& party,
-                                  const trade::Sale& sale) {
+std::string minimum_call_price_text(const Context& context, const trade::SellingParty& party,
+                                    const trade::Sale& sale) {
     if (!trade::owners_of(sale).contains(party.id)) {
         return {};
     }
     if (party.has_rules_4 && (sale.way.grant.empty() || trade::needs_co_owners_again(sale))) {
         return per_call_words(context, sale.terms.calls);
     }
-    return sale.least_call_price
-               ? per_call_words(context, *sale.least_call_price)
+    return sale.minimum_call_price
+               ? per_call_words(context, *sale.minimum_call_price)
                : paint(context, 'y',
                        context.say(
                            "none for a call, so the seller may lower it alone; to bind the "
@@ -445,7 +445,7 @@ void add_offer_lines(const Context& context, const trade::SellingParty& party,
     if (sale.options.call_price.is_set &&
         (sale.terms.seller != party.id || trade::owners_of(sale).size() > 1)) {
         lines.emplace_back(context.say("minimum price", "最低价"),
-                           least_call_price_text(context, party, sale));
+                           minimum_call_price_text(context, party, sale));
     }
     if (sale.terms.seller != party.id) {
         add_operator_line(context, sale, lines);

@@ -1,7 +1,7 @@
 // Starts the console.
 import './frame/widgets.css';
 import './frame/style.css';
-import './shared/forms/desk.css';
+import './shared/forms/ui.css';
 import { createApp, watch } from 'vue';
 import ConsoleApp from './ConsoleApp.vue';
 import { describeServer, followLedger } from './frame/pulse';

@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { after, before, test } from 'node:test';
 import { closeTheMonth } from './books.mjs';
-import { fileOf, openDesk } from './clerk.mjs';
+import { fileOf, openConsoleAs } from './clerk.mjs';
 import { proofread } from './proofreader.mjs';
 import { startStage } from './stage.mjs';
 
@@ -44,9 +44,9 @@ before(async () => {
   stage = await startStage({ portal: true });
   id = await stage.play('member', ['tea']);
   const url = await stage.portal.ownConsole();
-  bank = await openDesk(stage, BANK, { address: `${url}#/bank` });
-  office = await openDesk(stage, BANK, { address: '#/bank' });
-  member = await openDesk(stage, id, { address: '#/finance' });
+  bank = await openConsoleAs(stage, BANK, { address: `${url}#/bank` });
+  office = await openConsoleAs(stage, BANK, { address: '#/bank' });
+  member = await openConsoleAs(stage, id, { address: '#/finance' });
   member.page.on(
     'request',
     (sent) =>

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { strFromU8, strToU8, unzipSync, zipSync } from 'fflate';
-import { openDesk } from './clerk.mjs';
+import { openConsoleAs } from './clerk.mjs';
 import { proofread } from './proofreader.mjs';
 
 const EXCHANGE = 'X-DATA-EXCHANGE';
@@ -79,7 +79,7 @@ export async function closeTheMonth(stage) {
   const act = (signer, operation, fields) => stage.play('do', [signer, operation], fields);
   const [seller, buyer] = [await stage.play('member', ['mill']), await stage.play('member', ['bakery', 100_000])];
   const { listing, content } = await list(stage, seller);
-  const clerk = await openDesk(stage, seller);
+  const clerk = await openConsoleAs(stage, seller);
   await visit(clerk, `#/product/${listing}`);
   await clerk.act('Set the VAT', { 'VAT rate': '6%' });
   await clerk.sees('The price includes ¥30.00 of VAT at 6%');

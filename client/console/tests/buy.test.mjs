@@ -7,7 +7,7 @@ import { once } from 'node:events';
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { after, before, test } from 'node:test';
-import { fileOf, openDesk } from './clerk.mjs';
+import { fileOf, openConsoleAs } from './clerk.mjs';
 import { startStage } from './stage.mjs';
 
 const SELLER = 'X-PLATFORM-COMPANY';
@@ -58,7 +58,7 @@ before(async () => {
   service = spawn(join(process.env.SANQUAN_BIN, 'sanquan'), words, { stdio: ['ignore', 'pipe', 'inherit'] });
   await once(service.stdout, 'data');
   service.stdout.resume();
-  buyer = await openDesk(stage, buyerId);
+  buyer = await openConsoleAs(stage, buyerId);
 });
 
 after(() => {
@@ -160,7 +160,7 @@ test('a page from a node says that it cannot download, and both sides are warned
   assert(await page.evaluate(() => document.documentElement.scrollWidth <= innerWidth), 'the page fits the phone');
   await stage.shot(page, 'buy-node');
 
-  const seller = await openDesk(stage, SELLER);
+  const seller = await openConsoleAs(stage, SELLER);
   await visit(seller, `#/order/${orders[0].id}`);
   await seller.click('Deliver');
   await seller.form.locator('[type=file]').setInputFiles(fileOf('small.csv', 'six by'));
@@ -183,7 +183,7 @@ test('the first download pays its fee per use, and a sale of the asset waits for
 
   await visit(buyer, `#/product/${snow.asset}?tab=rights`);
   await buyer.act('Offer to buy ownership', { Price: '40' });
-  const seller = await openDesk(stage, SELLER);
+  const seller = await openConsoleAs(stage, SELLER);
   await visit(seller, '#/finance');
   await seller.click('Agree to the sale');
   await seller.sees('The price stays in escrow');
@@ -204,7 +204,7 @@ test('the first download pays its fee per use, and a sale of the asset waits for
 test('two colleagues share one order, its renewal needs no download, and a refund shows wherever the order does', async () => {
   const company = await stage.play('member', ['company', 20_000]);
   const address = `product/${fog.listing}`;
-  const clerk = await openDesk(stage, company, { address: `#/${address}` });
+  const clerk = await openConsoleAs(stage, company, { address: `#/${address}` });
   const { page } = clerk;
   await clerk.click('Buy');
   await page.locator('[data-test=sign]:enabled').waitFor();

@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 import { createHash, randomBytes } from 'node:crypto';
 import { after, before, test } from 'node:test';
 import { generateKey, toHex } from '../../typescript/dist/index.js';
-import { fileOf, openDesk } from './clerk.mjs';
+import { fileOf, openConsoleAs } from './clerk.mjs';
 import { barriers, sidewaysScrolling, watchReads, wrongWords } from './proofreader.mjs';
 import { startStage } from './stage.mjs';
 
@@ -40,7 +40,7 @@ async function listed(title, changes) {
 }
 
 async function clerkOf(id) {
-  const clerk = await openDesk(stage, id);
+  const clerk = await openConsoleAs(stage, id);
   return Object.assign(clerk, { settled: watchReads(clerk.page) });
 }
 

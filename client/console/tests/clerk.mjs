@@ -4,7 +4,7 @@ export const fileOf = (name, content) => ({ name, mimeType: 'text/csv', buffer: 
 export class Clerk {
   constructor(stage, page) {
     Object.assign(this, { stage, page, main: page.getByRole('main') });
-    this.form = page.locator('.desk-form');
+    this.form = page.locator('.ui-form');
   }
 
   sees = (text) => this.page.getByText(text).first().waitFor();
@@ -56,6 +56,6 @@ export class Clerk {
   }
 }
 
-export async function openDesk(stage, as, { address = '#/inbox', ...options } = {}) {
+export async function openConsoleAs(stage, as, { address = '#/inbox', ...options } = {}) {
   return new Clerk(stage, await stage.open(address, { as, ...options }));
 }

@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { after, before, test } from 'node:test';
-import { fileOf, openDesk } from './clerk.mjs';
+import { fileOf, openConsoleAs } from './clerk.mjs';
 import { proofread } from './proofreader.mjs';
 import { startStage } from './stage.mjs';
 
@@ -30,9 +30,9 @@ before(async () => {
     SELLER,
     await stage.play('operate', [ownerId, asset, SELLER]),
   ]);
-  buyer = await openDesk(stage, buyerId);
-  seller = await openDesk(stage, SELLER);
-  exchange = await openDesk(stage, 'X-DATA-EXCHANGE');
+  buyer = await openConsoleAs(stage, buyerId);
+  seller = await openConsoleAs(stage, SELLER);
+  exchange = await openConsoleAs(stage, 'X-DATA-EXCHANGE');
 });
 after(() => stage.close());
 
@@ -109,7 +109,7 @@ test('a seller agrees with a complaint, and the owner gives up its part', async 
   await seller.sees('You pay');
   await stage.shot(seller.page, 'desk-concede');
   await seller.submit({ 'The other owners’ parts': { option: 'ask' }, Reason: 'It is.' });
-  const owner = await openDesk(stage, ownerId);
+  const owner = await openConsoleAs(stage, ownerId);
   await turn(owner, 'inbox', 'Read the draft');
   assert.equal(await stage.play('balance', [buyerId]), 10_000);
 });
@@ -153,7 +153,7 @@ test('a panel reads the case and rules in yuan, and the leading group hears the 
   await exchange.follow('Open the case');
   await exchange.act('Convene a panel', seating(first));
 
-  const expert = await openDesk(stage, first[0], { language: 'zh', phone: true });
+  const expert = await openConsoleAs(stage, first[0], { language: 'zh', phone: true });
   await expert.follow('查看争议');
   await expert.sees('The sensors were off.');
   await expert.sees('March is missing.');
@@ -170,7 +170,7 @@ test('a panel reads the case and rules in yuan, and the leading group hears the 
   await opine(first[1], '3000');
   await buyer.sees('This ruling is not final yet');
   await buyer.act('Appeal', { Reason: 'March matters most.' });
-  const group = await openDesk(stage, leader);
+  const group = await openConsoleAs(stage, leader);
   await group.follow('Open the case');
   await group.sees('March matters most.');
   await stage.shot(group.page, 'dispute-appeal');
@@ -206,7 +206,7 @@ test('a buyer who has won finds one button on every page, and gives no reason', 
   await file(SELLER, 'dispute-appeal', stating('reason', 'It is full.'));
   await rule('X-LEADING-GROUP-1', ['X-LEADING-GROUP-2', 'X-LEADING-GROUP-3', 'X-REGULATOR']);
 
-  const winner = await openDesk(stage, winnerId);
+  const winner = await openConsoleAs(stage, winnerId);
   for (const address of [`order/${order}`, `dispute/${order}`, 'purchases/orders', 'inbox']) {
     await winner.visit(address);
     await winner.main.getByRole('button', { name: 'Carry out the ruling' }).waitFor();
@@ -220,7 +220,7 @@ test('a buyer who has won finds one button on every page, and gives no reason', 
 test('the seller pauses, and the owner withdraws', async () => {
   await turn(seller, 'products/offers', 'Pause');
   await seller.act('Resume');
-  const owner = await openDesk(stage, ownerId);
+  const owner = await openConsoleAs(stage, ownerId);
   await turn(owner, 'purchases/licences', 'Revoke', { Reason: 'The operator sends empty files.' });
   await owner.sees('Not in force');
   await stage.shot(owner.page, 'desk-licences');

@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { after, before, test } from 'node:test';
-import { fileOf, openDesk } from './clerk.mjs';
+import { fileOf, openConsoleAs } from './clerk.mjs';
 import { barriers, sidewaysScrolling, watchReads, wrongWords } from './proofreader.mjs';
 import { startStage } from './stage.mjs';
 import { cast, Story } from './story.mjs';
@@ -24,7 +24,7 @@ const entrusted = async () => (await stage.play('get', ['/v1/provisions?side=pro
 const shownCode = ({ page }) => page.url().split('/').pop();
 
 async function desk(who, address = '#/products') {
-  const clerk = await openDesk(stage, who, { address, language: 'zh' });
+  const clerk = await openConsoleAs(stage, who, { address, language: 'zh' });
   return Object.assign(clerk, { settled: watchReads(clerk.page) });
 }
 

@@ -2,14 +2,14 @@
 import assert from 'node:assert/strict';
 import { join } from 'node:path';
 import test from 'node:test';
-import { Clerk, fileOf, openDesk } from './clerk.mjs';
+import { Clerk, fileOf, openConsoleAs } from './clerk.mjs';
 import { startStage } from './stage.mjs';
 
 const [BANK, EXCHANGE, MEMBER] = ['X-SETTLEMENT-BANK', 'X-DATA-EXCHANGE', 'X-CURVE'];
 const money = { currency: 'CNY', amount: '900719925474099301' }; // More than a double holds.
 
 async function signWithoutKey(stage) {
-  const clerk = await openDesk(stage);
+  const clerk = await openConsoleAs(stage);
   const { page } = clerk;
   await clerk.click('Sign in');
   await page.getByText('My key is kept elsewhere').click();

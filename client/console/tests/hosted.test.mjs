@@ -6,7 +6,7 @@ import { execFileSync } from 'node:child_process';
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { after, before, test } from 'node:test';
-import { fileOf, openDesk } from './clerk.mjs';
+import { fileOf, openConsoleAs } from './clerk.mjs';
 import { fillSale, openListing } from './portal.mjs';
 import { proofread } from './proofreader.mjs';
 import { startStage } from './stage.mjs';
@@ -46,7 +46,7 @@ before(async () => {
   await tariff('3%');
   await new Story(stage).join(SELLER, '丽江茶业有限公司', 'Hill Tea');
   salesKey = await hire('sell');
-  seller = await openDesk(stage, salesKey);
+  seller = await openConsoleAs(stage, salesKey);
 });
 after(() => stage.close());
 
@@ -101,7 +101,7 @@ test('next month’s file leads to the registered series, and a colleague publis
   await seller.sees('This number is already registered');
   await seller.sees('Edition 1');
   await stage.shot(seller.page, 'hosted-registered');
-  const publisher = await openDesk(stage, await hire('publish'));
+  const publisher = await openConsoleAs(stage, await hire('publish'));
   await visit(publisher, `#/product/${listing}`);
   await publisher.act('Publish an edition', { 'Data file': JUNE });
   await publisher.sees('Edition 2');
@@ -131,7 +131,7 @@ test('the seller edits the description, and a new price takes the present tariff
 
 test('with the seller’s browser closed, a customer sees the sample and gets both editions', async () => {
   await seller.page.context().close();
-  buyer = await openDesk(stage, await stage.play('member', ['buyer', 100_000]));
+  buyer = await openConsoleAs(stage, await stage.play('member', ['buyer', 100_000]));
   await visit(buyer, `#/product/${listing}`);
   await buyer.sees('茶园 4');
   await buyer.click('Subscribe');
@@ -151,7 +151,7 @@ test('a node’s own address says that there is a sample, and links to the porta
 });
 
 test('the seller leaves, fetches its file back, and has it deleted', async () => {
-  seller = await openDesk(stage, salesKey);
+  seller = await openConsoleAs(stage, salesKey);
   await visit(seller, '#/hosting');
   await seller.sees('Edition 2');
   assert.deepEqual(await proofread(stage, seller.page, 'hosted-files'), []);
@@ -178,7 +178,7 @@ test('a registered asset can go to a host later, and its licence downloads again
 });
 
 test('the listing ends with the salesperson’s key, and the administrator keeps it', async () => {
-  const administrator = await openDesk(stage, SELLER, { address: '#/team' });
+  const administrator = await openConsoleAs(stage, SELLER, { address: '#/team' });
   const { page, main } = administrator;
   await press(page.locator('[data-test=person]', { hasText: 'sell' }), 'Remove');
   await page.getByRole('dialog').locator('[data-test=commitment]', { hasText: 'Tea by plot' }).first().waitFor();
@@ -191,7 +191,7 @@ test('the listing ends with the salesperson’s key, and the administrator keeps
 
 test('one employee begins a sale and another finishes it, in Chinese and with one signature each', async () => {
   const employee = async (name) =>
-    openDesk(stage, await hire('sell,publish', name), { address: '#/products', language: 'zh' });
+    openConsoleAs(stage, await hire('sell,publish', name), { address: '#/products', language: 'zh' });
   const approve = (office, subject) => stage.play('cli', ['approve', subject, '--wait', '--as', office]);
   const first = await employee('wang');
   await first.follow('出售数据');

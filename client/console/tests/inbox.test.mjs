@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
 import { after, before, test } from 'node:test';
-import { fileOf, openDesk } from './clerk.mjs';
+import { fileOf, openConsoleAs } from './clerk.mjs';
 import { proofread } from './proofreader.mjs';
 import { startStage } from './stage.mjs';
 
@@ -16,7 +16,7 @@ after(() => stage.close());
 const chip = (clerk, name) => clerk.main.getByRole('button', { name, exact: true });
 
 test('an application rings the bell of each office until that office has decided it', async () => {
-  const applicant = await openDesk(stage, undefined, { address: '#/join' });
+  const applicant = await openConsoleAs(stage, undefined, { address: '#/join' });
   await applicant.page.getByRole('banner').getByRole('link', { name: SITE.en }).waitFor();
   const Passphrase = 'a long passphrase';
   await applicant.fill({
@@ -36,7 +36,7 @@ test('an application rings the bell of each office until that office has decided
   await applicant.sees('Your application has reached');
 
   async function decides(as, button, outcome) {
-    const office = await openDesk(stage, as);
+    const office = await openConsoleAs(stage, as);
     await office.page.getByRole('button', { name: 'Your tasks: 1' }).waitFor();
     await chip(office, 'Wants to join 1').waitFor();
     assert.doesNotMatch(await office.main.innerText(), /Nothing is waiting/);
@@ -66,13 +66,13 @@ test('a trade goes from the order to the voucher and the statement', async () =>
   const listing = await stage.play('listing', [ownerId, asset, sellerId, grant]);
   const file = fileOf('rain.csv', 'Monday,12 mm');
 
-  const buyer = await openDesk(stage, buyerId, { language: 'zh', phone: true });
+  const buyer = await openConsoleAs(stage, buyerId, { language: 'zh', phone: true });
   await buyer.sees('暂无待办事项');
   await buyer.page.getByRole('banner').getByRole('link', { name: SITE.zh }).waitFor();
   assert.equal(await buyer.page.title(), `待办 · ${SITE.zh}`);
   const order = await stage.play('order', [buyerId, listing], { client_reference: 'contract-7' });
 
-  const seller = await openDesk(stage, sellerId);
+  const seller = await openConsoleAs(stage, sellerId);
   await seller.sees('the buyer can cancel it');
   await stage.shot(seller.page, 'inbox-waiting');
   await seller.act('Deliver', { 'The file': file });
@@ -129,7 +129,7 @@ test('an authority searches and decides in bulk, and the owner gets its turn', a
   await stage.play('cli', ['submit', '--file', '-', '--wait', 'final'], { stdin });
   const late = await stage.play('asset', [ownerId]); // Its notice ends after theirs.
 
-  const authority = await openDesk(stage, 'X-SECTOR-AUTHORITY');
+  const authority = await openConsoleAs(stage, 'X-SECTOR-AUTHORITY');
   const rows = authority.main.locator('[data-test=task]');
   await chip(authority, 'All 54').waitFor();
   assert.equal(await rows.count(), 50);
@@ -155,7 +155,7 @@ test('an authority searches and decides in bulk, and the owner gets its turn', a
   await authority.act('Approve the selected', { Evidence });
   await decide('rain', 26, 'Approve the selected');
 
-  const owner = await openDesk(stage, ownerId);
+  const owner = await openConsoleAs(stage, ownerId);
   await chip(owner, 'Steps to a listing 27').waitFor();
   await owner.main.locator(`a[href="#/product/${late}?tab=sale"]`).waitFor();
   await stage.shot(owner.page, 'inbox-owner');
@@ -175,7 +175,7 @@ test('a task names its seller in the reader’s language, and any other publishe
     const { dataset, ...terms } = await stage.play('registration', [owner]);
     await stage.play('do', [owner, 'register_asset'], { ...terms, dataset: { ...dataset, publisher } });
   }
-  const authority = await openDesk(stage, 'X-SECTOR-AUTHORITY', { language: 'zh', address: '#/inbox?kind=grade' });
+  const authority = await openConsoleAs(stage, 'X-SECTOR-AUTHORITY', { language: 'zh', address: '#/inbox?kind=grade' });
   for (const shown of [name.zh, 'Harbour office'])
     await authority.main.locator('[data-test=task]').getByText(shown, { exact: true }).waitFor();
 });

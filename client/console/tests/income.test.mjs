@@ -2,7 +2,7 @@
 // Method: a product sells under two listings, with a refund and a complaint. The expected sums are worked out by hand.
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
-import { openDesk } from './clerk.mjs';
+import { openConsoleAs } from './clerk.mjs';
 import { proofread } from './proofreader.mjs';
 import { startStage } from './stage.mjs';
 import { cast, Story } from './story.mjs';
@@ -30,7 +30,7 @@ before(async () => {
     split: [{ part: 'OWNER', organisation: cast.seller, basis_points: 10_000 }],
   });
   tab = `product/${dearer}?tab=customers`;
-  seller = await openDesk(stage, cast.seller);
+  seller = await openConsoleAs(stage, cast.seller);
 });
 after(() => stage.close());
 

@@ -2,7 +2,7 @@
 // Method: one series is sold in a browser. Its seller then signs a lie by command.
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
-import { fileOf, openDesk } from './clerk.mjs';
+import { fileOf, openConsoleAs } from './clerk.mjs';
 import { fillSale, openListing } from './portal.mjs';
 import { proofread } from './proofreader.mjs';
 import { startStage } from './stage.mjs';
@@ -33,7 +33,7 @@ before(async () => {
   const story = new Story(stage);
   await story.join(cast.seller, '丽江茶业有限公司', 'Hill Tea');
   await story.join(cast.buyer, '滇池轮渡有限公司', 'Lake Ferry');
-  seller = await openDesk(stage, cast.seller);
+  seller = await openConsoleAs(stage, cast.seller);
 });
 after(() => stage.close());
 
@@ -65,7 +65,7 @@ test('identifiers stop a sale until they are explained, and a person never becom
   code = seller.page.url().split('/').pop();
   listing = await openListing(stage, seller, code);
 
-  const visitor = await openDesk(stage, undefined, { address: `#/product/${listing}` });
+  const visitor = await openConsoleAs(stage, undefined, { address: `#/product/${listing}` });
   assert.match(await card(visitor).innerText(), /Rows\s+12.*shop hotlines.*kg\s+Whole number\s+3 \(25%\).*Promised/s);
   await readsWell(visitor, 'inspection-product');
 });
@@ -99,7 +99,7 @@ test('a false count leads the buyer to a complaint, and an office outweighs it',
     stdin: JSON.stringify({ as: cast.seller, operations }),
   });
 
-  const buyer = await openDesk(stage, cast.buyer, {
+  const buyer = await openConsoleAs(stage, cast.buyer, {
     address: `#/product/${listing}`,
   });
   await buyer.act('Subscribe');
@@ -109,7 +109,7 @@ test('a false count leads the buyer to a complaint, and an office outweighs it',
   await stage.shot(buyer.page, 'inspection-order');
   await buyer.act('Complain', {});
 
-  const office = await openDesk(stage, 'X-SECRECY-AUTHORITY', { address: `#/asset/${code}` });
+  const office = await openConsoleAs(stage, 'X-SECRECY-AUTHORITY', { address: `#/asset/${code}` });
   await office.act('Inspect the file', { 'Data file': SECOND });
   await office.sees('An office contradicts the seller’s counts');
   assert.match(await card(office).innerText(), /Rows\s+12.*not 5,000.*shop hotlines/s);

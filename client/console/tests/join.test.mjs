@@ -7,7 +7,7 @@ import { once } from 'node:events';
 import { copyFileSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import test from 'node:test';
-import { fileOf, openDesk } from './clerk.mjs';
+import { fileOf, openConsoleAs } from './clerk.mjs';
 import { startStage } from './stage.mjs';
 
 const [AUTHORITY, EXCHANGE, BANK] = ['X-INFORMATISATION-AUTHORITY', 'X-DATA-EXCHANGE', 'X-SETTLEMENT-BANK'];
@@ -262,7 +262,7 @@ async function isRefunded() {
 test('a new company joins, buys a file and gets a part refunded', async (context) => {
   stage = await startStage({ forward: true, flags: ['--strict', '--policy', 'yunnan'] });
   context.after(() => (service?.kill(), stage.close()));
-  [ferry, office] = [await openDesk(stage), await openDesk(stage, AUTHORITY)];
+  [ferry, office] = [await openConsoleAs(stage), await openConsoleAs(stage, AUTHORITY)];
   const walk = [sellerApplies, sellerSells, joins, deposits, buys, complains];
   // The time for an appeal must pass before the refund, so the company does its other business meanwhile.
   for (const step of [...walk, withdraws, lacksMoney, buysOwnership, isRefunded]) await step();

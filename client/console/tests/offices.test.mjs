@@ -3,14 +3,17 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { after, test } from 'node:test';
-import { fileOf, openDesk } from './clerk.mjs';
+import { fileOf, openConsoleAs } from './clerk.mjs';
 import { registerHosted } from './portal.mjs';
 import { startStage } from './stage.mjs';
 
 const stage = await startStage({ portal: { host: true } });
 after(() => stage.close());
-const [exchange, secrecy] = [await openDesk(stage, 'X-DATA-EXCHANGE'), await openDesk(stage, 'X-SECRECY-AUTHORITY')];
-const seller = await openDesk(stage, await stage.play('member', ['tea']));
+const [exchange, secrecy] = [
+  await openConsoleAs(stage, 'X-DATA-EXCHANGE'),
+  await openConsoleAs(stage, 'X-SECRECY-AUTHORITY'),
+];
+const seller = await openConsoleAs(stage, await stage.play('member', ['tea']));
 const CONTENT = `station,rain\n${Array.from({ length: 20 }, (_, day) => `Terrace ${day},${day}\n`).join('')}`;
 const dialogue = ({ page }) => page.locator('[data-test=signing]');
 let code;

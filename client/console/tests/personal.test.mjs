@@ -5,7 +5,7 @@ import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { after, before, test } from 'node:test';
 import { zipSync } from 'fflate';
-import { fileOf, openDesk } from './clerk.mjs';
+import { fileOf, openConsoleAs } from './clerk.mjs';
 import { fillSale } from './portal.mjs';
 import { proofread } from './proofreader.mjs';
 import { startStage } from './stage.mjs';
@@ -76,7 +76,7 @@ before(async () => {
   story = new Story(stage);
   await story.join(CLINIC, '湖滨诊所', 'Lake Clinic');
   await story.join(cast.buyer, '滇池轮渡有限公司', 'Lake Ferry');
-  clinic = await openDesk(stage, CLINIC);
+  clinic = await openConsoleAs(stage, CLINIC);
 });
 after(() => stage.close());
 
@@ -110,7 +110,7 @@ test('a seller’s own computer takes a salted edition only with its salt', asyn
 });
 
 test('an office counts the file with its salt, and with no other', async () => {
-  const office = await openDesk(stage, SECRECY, { address: `#/asset/${asset}` });
+  const office = await openConsoleAs(stage, SECRECY, { address: `#/asset/${asset}` });
   await office.click('Inspect the file');
   await office.fill({ 'Data file': VISITS, Salt: PAPER });
   await office.click('Continue');
@@ -122,7 +122,7 @@ test('an office counts the file with its salt, and with no other', async () => {
 
 test('after a withdrawal, the buyer sees why its licence is barred, and confirms its deletion', async () => {
   await sellAndWithdraw(await desensitise());
-  const buyer = await openDesk(stage, cast.buyer, { address: '#/purchases/licences' });
+  const buyer = await openConsoleAs(stage, cast.buyer, { address: '#/purchases/licences' });
   await buyer.sees('A person has withdrawn consent');
   await read(buyer, 'licences');
   await buyer.visit('purchases');

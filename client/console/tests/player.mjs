@@ -59,7 +59,7 @@ async function receive() {
   await sights[seen].click();
   if (seen === 'download') return firstOf({ saved });
   await page.getByLabel('Reason').fill('It was not delivered in time.');
-  await page.locator('.desk-form [type=submit]').click();
+  await page.locator('.ui-form [type=submit]').click();
   await stage.sign(page);
   return 'ORDER_REFUNDED';
 }

@@ -2,7 +2,7 @@
 // Method: each party clicks against a real network with the policy set, and the ledger's records are checked.
 import assert from 'node:assert/strict';
 import test from 'node:test';
-import { fileOf, openDesk } from './clerk.mjs';
+import { fileOf, openConsoleAs } from './clerk.mjs';
 import { startStage } from './stage.mjs';
 
 const [SELLER, AUTHORITY] = ['X-PLATFORM-COMPANY', 'X-INFORMATISATION-AUTHORITY'];
@@ -23,7 +23,7 @@ test('forms lift a refusal and answer a finding', async (context) => {
     });
   await attest('fee-ceiling', { subject: 'sector/S01' }, 'amount', '50000 CNY');
 
-  const seller = await openDesk(stage, SELLER);
+  const seller = await openConsoleAs(stage, SELLER);
   const { page } = seller;
   const visit = (address) => page.goto(stage.url + address);
   await visit(`#/product/${asset}?tab=sale`);

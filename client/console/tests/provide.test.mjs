@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { after, before, test } from 'node:test';
-import { fileOf, openDesk } from './clerk.mjs';
+import { fileOf, openConsoleAs } from './clerk.mjs';
 import { proofread } from './proofreader.mjs';
 import { startStage } from './stage.mjs';
 import { Story } from './story.mjs';
@@ -44,7 +44,7 @@ before(async () => {
   await story.join(BUREAU, '旅游局', 'Tourism Bureau', 'GOVERNMENT_BODY');
   await story.join(NEIGHBOUR, '交通局', 'Transport Bureau', 'GOVERNMENT_BODY');
   await story.join(FERRY, '轮渡公司', 'Ferry');
-  bureau = await openDesk(stage, BUREAU, { address: '#/products' });
+  bureau = await openConsoleAs(stage, BUREAU, { address: '#/products' });
 });
 after(() => stage.close());
 
@@ -78,7 +78,7 @@ test('the bureau and the authority each sign once for all', async () => {
     for (const { asset } of provisions) await approve(office, asset);
   await bureau.visit('products/provided');
   await bureau.act('Sign for all that are ready');
-  authority = await openDesk(stage, 'X-SECTOR-AUTHORITY', { address: '#/inbox?kind=provision' });
+  authority = await openConsoleAs(stage, 'X-SECTOR-AUTHORITY', { address: '#/inbox?kind=provision' });
   await authority.sees('For research only');
   await read(authority, 'inbox');
   await authority.page.getByLabel('Select this page').check();
@@ -90,7 +90,7 @@ test('the bureau and the authority each sign once for all', async () => {
 });
 
 test('a visitor finds, previews, downloads and checks open data', async () => {
-  visitor = await openDesk(stage, undefined, { address: '#/shop' });
+  visitor = await openConsoleAs(stage, undefined, { address: '#/shop' });
   await visitor.sees('2 offers');
   await read(visitor, 'shop');
   await visitor.follow('Hotels');
@@ -109,7 +109,7 @@ test('a visitor finds, previews, downloads and checks open data', async () => {
 });
 
 test('an applicant is refused, applies again, gets the file and loses its access', async () => {
-  ferry = await openDesk(stage, FERRY, { address: '#/shop' });
+  ferry = await openConsoleAs(stage, FERRY, { address: '#/shop' });
   await ferry.follow('Hotels');
   await ferry.act('Apply for this data', { Purpose: 'advertising', Reason: 'Mailings' });
   await ferry.sees('Answer due by');
@@ -136,7 +136,7 @@ test('an applicant is refused, applies again, gets the file and loses its access
 });
 
 test('another office gets what is shared with it', async () => {
-  const neighbour = await openDesk(stage, NEIGHBOUR, { address: '#/purchases/applications' });
+  const neighbour = await openConsoleAs(stage, NEIGHBOUR, { address: '#/purchases/applications' });
   await neighbour.follow('Guides');
   await receives(neighbour, GUIDES, () => neighbour.click('Download'));
 });

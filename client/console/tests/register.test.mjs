@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { createHash } from 'node:crypto';
 import test from 'node:test';
-import { fileOf, openDesk } from './clerk.mjs';
+import { fileOf, openConsoleAs } from './clerk.mjs';
 import { startStage } from './stage.mjs';
 
 const TITLE = '<img src=x onerror=alert(1)> Rain';
@@ -35,16 +35,16 @@ test('a file becomes a listing', async (context) => {
   const stage = await startStage();
   context.after(() => stage.close());
   const [ownerId, partnerId] = [await stage.play('member', ['weather']), await stage.play('member', ['partner'])];
-  const owner = await openDesk(stage, ownerId);
+  const owner = await openConsoleAs(stage, ownerId);
   await register(owner, partnerId);
-  const partner = await openDesk(stage, partnerId);
+  const partner = await openConsoleAs(stage, partnerId);
   await partner.click('Read the draft');
   await partner.sees(TITLE);
   await stage.sign(partner.page);
   const [{ code, asset, title }] = (await stage.play('get', ['/v1/assets'])).assets;
   assert.deepEqual([title.en, asset.content], [TITLE, createHash('sha256').update(DATA.buffer).digest('hex')]);
 
-  const authority = await openDesk(stage, 'X-SECTOR-AUTHORITY');
+  const authority = await openConsoleAs(stage, 'X-SECTOR-AUTHORITY');
   await authority.page.waitForFunction((ends) => Date.now() > ends, Number(asset.notice_ends_ms));
   await authority.act('Grade', { Evidence });
   await authority.act('Certify');
@@ -58,13 +58,13 @@ test('a file becomes a listing', async (context) => {
   await partner.act('Read the draft');
   await owner.act('Sell it as it is', { Reason: 'one source, no personal data' });
   await (
-    await openDesk(stage, 'X-SECRECY-AUTHORITY')
+    await openConsoleAs(stage, 'X-SECRECY-AUTHORITY')
   ).act('Record the review', { Result: { option: 'passed' }, Evidence });
   await owner.click('Create a listing');
   await owner.fill({ Price: '1,250' });
   await stage.shot(owner.page, 'register-listing');
   await owner.submit();
-  await (await openDesk(stage, 'X-DATA-EXCHANGE')).act('Approve', {});
+  await (await openConsoleAs(stage, 'X-DATA-EXCHANGE')).act('Approve', {});
   await owner.page.locator('[data-state=on-sale]').waitFor();
   await owner.sees('nodes keep no files');
 

@@ -5,7 +5,7 @@ import { execFileSync } from 'node:child_process';
 import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { after, before, test } from 'node:test';
-import { openDesk } from './clerk.mjs';
+import { openConsoleAs } from './clerk.mjs';
 import { startStage } from './stage.mjs';
 
 const AUTHORITY = 'X-CYBER-SECURITY-AUTHORITY';
@@ -25,7 +25,7 @@ before(async () => {
     const sale = { asset, seller, buyer, price, client_reference: `sale-${index}` };
     await stage.play('do', [[seller, buyer], 'trade_ownership'], sale);
   }
-  regulator = await openDesk(stage, 'X-REGULATOR');
+  regulator = await openConsoleAs(stage, 'X-REGULATOR');
 });
 after(() => stage.close());
 
@@ -74,7 +74,7 @@ test('an auditor closes one alert and hands over another, and the authority free
   const reasons = await readFile(await (await saving).path(), 'utf8');
   for (const form of ['utf8', 'hex']) assert(!sent.join().includes(Buffer.from('Suspected').toString(form)));
 
-  const authority = await openDesk(stage, AUTHORITY);
+  const authority = await openConsoleAs(stage, AUTHORITY);
   await authority.main.locator('[data-test=task]', { hasText: 'handed to you' }).getByRole('link').click();
   const offer = (content) =>
     authority.page

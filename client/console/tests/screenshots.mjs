@@ -3,7 +3,7 @@ import { execFileSync } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { fileOf, openDesk } from './clerk.mjs';
+import { fileOf, openConsoleAs } from './clerk.mjs';
 import { watchReads } from './proofreader.mjs';
 import { makeBankStatement, Showcase } from './showcase.mjs';
 import { startStage } from './stage.mjs';
@@ -16,7 +16,7 @@ let clerk, settled;
 
 async function become(who, address, site = '') {
   await clerk?.page.close();
-  clerk = await openDesk(stage, who, { address: `${site}#/nowhere` });
+  clerk = await openConsoleAs(stage, who, { address: `${site}#/nowhere` });
   settled = watchReads(clerk.page);
   await clerk.visit(address);
 }

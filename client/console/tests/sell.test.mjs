@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { after, before, test } from 'node:test';
-import { fileOf, openDesk } from './clerk.mjs';
+import { fileOf, openConsoleAs } from './clerk.mjs';
 import { startStage } from './stage.mjs';
 
 // It takes two pieces to hand this file over.
@@ -20,7 +20,7 @@ const codeOf = async (path, request) => (await (await fetch(stage.url + path, re
 before(async () => {
   stage = await startStage({ forward: true, flags: ['--strict', '--policy', 'yunnan'] });
   sellerId = await stage.play('member', ['ferry']);
-  seller = await openDesk(stage, sellerId);
+  seller = await openConsoleAs(stage, sellerId);
 });
 after(() => stage.close());
 
@@ -60,7 +60,7 @@ test('one form and two signatures open a listing, also in a second browser', asy
   assert.equal(details.description.en, 'Passengers at each pier, day by day.');
 
   await page.context().close();
-  seller = await openDesk(stage, sellerId, { address: `#/register/${code}` });
+  seller = await openConsoleAs(stage, sellerId, { address: `#/register/${code}` });
   ({ page } = seller);
   await approve('secrecy-authority');
   await approve('sector-authority');

@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { after, before, test } from 'node:test';
-import { fileOf, openDesk } from './clerk.mjs';
+import { fileOf, openConsoleAs } from './clerk.mjs';
 import { proofread } from './proofreader.mjs';
 import { startStage } from './stage.mjs';
 import { cast, Story } from './story.mjs';
@@ -52,7 +52,7 @@ before(async () => {
   const story = new Story(stage);
   await story.join(cast.seller, '滇池气象服务有限公司', 'Lake Weather');
   await story.join(cast.buyer, '滇池轮渡有限公司', 'Lake Ferry');
-  [seller, buyer] = [await openDesk(stage, cast.seller), await openDesk(stage, cast.buyer)];
+  [seller, buyer] = [await openConsoleAs(stage, cast.seller), await openConsoleAs(stage, cast.buyer)];
 });
 after(() => stage.close());
 
@@ -198,7 +198,7 @@ test('earlier refunds count towards a ruling, and the signer reads so', async ()
   const { deposit, account } = await read();
   assert.equal(deposit.refunded_ahead.amount, account.returned.amount);
   await stage.play('do', [cast.buyer, 'complain'], { order, reason: 'Late again', evidence: 'ab'.repeat(32) });
-  const exchange = await openDesk(stage, 'X-DATA-EXCHANGE');
+  const exchange = await openConsoleAs(stage, 'X-DATA-EXCHANGE');
   await exchange.visit(`dispute/${order}`);
   await exchange.click('Refund the buyer');
   const yuan = ({ amount }) => `¥${(amount / 100).toFixed(2)}`;
@@ -208,7 +208,7 @@ test('earlier refunds count towards a ruling, and the signer reads so', async ()
 });
 
 test('an office reviews each edition and stops one, and the seller appeals', async () => {
-  const office = await openDesk(stage, 'X-SECRECY-AUTHORITY');
+  const office = await openConsoleAs(stage, 'X-SECRECY-AUTHORITY');
   await visit(office, `#/asset/${code}`);
   await office.act('Review each edition');
   await visit(seller, `#/asset/${code}`);

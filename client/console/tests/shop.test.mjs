@@ -175,7 +175,7 @@ test('the seller reads the story and the money, shows a listing to visitors and 
   await click('Add another listing');
   await page.getByLabel('Price (yuan)').fill('7');
   for (const label of ['Licence term', 'On offer for']) await page.getByLabel(label).fill('1');
-  await page.locator('.desk-form [type=submit]').click();
+  await page.locator('.ui-form [type=submit]').click();
   await stage.sign(page);
   assert.equal((await anonymous('/v1/shop')).total, 0);
   await page.goBack();

@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { after, before, test } from 'node:test';
 import { Transaction } from '@sanquan/client';
-import { fileOf, openDesk } from './clerk.mjs';
+import { fileOf, openConsoleAs } from './clerk.mjs';
 import { everyOperation } from './every-operation.mjs';
 import { startStage } from './stage.mjs';
 
@@ -50,8 +50,8 @@ before(async () => {
   const grant = await stage.play('operate', [owner, asset, SELLER]);
   const listing = await stage.play('listing', [owner, asset, SELLER, grant]);
   known = { party: owner, asset, grant, listing, order: await stage.play('order', [buyer, listing]) };
-  regulator = await openDesk(stage, AUTHORITY);
-  leader = await openDesk(stage, LEADERS[0]);
+  regulator = await openConsoleAs(stage, AUTHORITY);
+  leader = await openConsoleAs(stage, LEADERS[0]);
 });
 after(() => stage.close());
 
@@ -83,7 +83,7 @@ test('a freeze shows its title and reason, and its default term is within the li
     evidence,
     expires_ms: soon(),
   });
-  const second = await openDesk(stage, LEADERS[1], { language: 'zh', phone: true });
+  const second = await openConsoleAs(stage, LEADERS[1], { language: 'zh', phone: true });
   await second.main.getByRole('link', { name: '追认对《Daily rainfall》的冻结' }).waitFor();
   await second.sees('suspected leak');
   await second.sees('an hour is too short');
@@ -230,7 +230,7 @@ test('every operation has a sentence in both languages', async () => {
 
 test('an office’s decision is refused if the asset changes while it reads', async () => {
   const asset = await act(owner, 'register_asset', await stage.play('registration', [owner, 'Ferry times']));
-  const office = await openDesk(stage, 'X-SECTOR-AUTHORITY');
+  const office = await openConsoleAs(stage, 'X-SECTOR-AUTHORITY');
   await office.click('Grade');
   await office.fill({ Evidence: fileOf('report.txt', 'graded') });
   await office.click('Continue');

@@ -2,7 +2,7 @@
 // Method: a real ledger gets a freeze with an appeal, a copy and an objection; Chromium reads the pages and decides the appeal.
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
-import { openDesk } from './clerk.mjs';
+import { openConsoleAs } from './clerk.mjs';
 import { startStage } from './stage.mjs';
 
 const AUTHORITY = 'X-INFORMATISATION-AUTHORITY';
@@ -34,7 +34,7 @@ test('a stop shows with its appeal, keeps buyers away, and is decided in the inb
   await act(AUTHORITY, 'freeze', freeze);
   await act(owner, 'appeal_stop', { subject, reason: 'nothing leaked', evidence });
 
-  const holder = await openDesk(stage, owner);
+  const holder = await openConsoleAs(stage, owner);
   await visit(holder, `#/asset/${asset}`);
   await holder.follow('History');
   await holder.sees('appealed against a stop.');
@@ -46,7 +46,7 @@ test('a stop shows with its appeal, keeps buyers away, and is decided in the inb
   );
   await stage.shot(holder.page, 'stop-asset');
 
-  const customer = await openDesk(stage, buyer, { language: 'zh', phone: true });
+  const customer = await openConsoleAs(stage, buyer, { language: 'zh', phone: true });
   await visit(customer, `#/product/${listing}`);
   await customer.main.getByRole('list', { name: '停止措施' }).getByText('冻结').waitFor();
   assert.equal(await customer.main.locator('[data-test=buy]').count(), 0);
@@ -55,17 +55,17 @@ test('a stop shows with its appeal, keeps buyers away, and is decided in the inb
   await customer.page.waitForURL(/#\/product\//);
   await customer.page.close();
 
-  const operator = await openDesk(stage, SELLER);
+  const operator = await openConsoleAs(stage, SELLER);
   await visit(operator, `#/asset/${asset}`);
   await operator.act('Appeal', { Reason: 'our customers wait' });
   await operator.sees('appealed: our customers wait');
   await operator.page.close();
 
-  const first = await openDesk(stage, 'X-LEADING-GROUP-1');
+  const first = await openConsoleAs(stage, 'X-LEADING-GROUP-1');
   await first.sees('Decide the appeal against this stop.');
   await stage.shot(first.page, 'stop-waiting');
   await first.act('End the stop', { Reason: 'no grounds', 'Also signed by': { party: 'X-LEADING-GROUP-2' } });
-  const second = await openDesk(stage, 'X-LEADING-GROUP-2');
+  const second = await openConsoleAs(stage, 'X-LEADING-GROUP-2');
   await second.main.getByRole('heading', { name: / will .*freeze/ }).waitFor();
   await second.act('Read the draft');
   await holder.main.getByRole('list', { name: 'Stops' }).waitFor({ state: 'detached' });
@@ -87,7 +87,7 @@ test('a copy, an officer that has yet to sign and a held price say what they wai
   await act(SELLER, 'deliver', { order, delivered: content });
   await act(AUTHORITY, 'object_to_asset', { asset, reason: 'title in doubt', evidence });
 
-  const customer = await openDesk(stage, buyer);
+  const customer = await openConsoleAs(stage, buyer);
   await customer.visit('purchases/orders');
   await customer.sees('The money waits until the objection is decided');
   await stage.shot(customer.page, 'order-held');
@@ -108,16 +108,16 @@ test('a buyer appeals against the revocation of its paid licence, and gets it ba
   const grant = (await stage.play('get', [`/v1/market/orders/${order}`])).order.usage_grant;
   await act('X-SECTOR-AUTHORITY', 'revoke_right', { grant, reason: 'misuse', evidence });
 
-  const customer = await openDesk(stage, buyer);
+  const customer = await openConsoleAs(stage, buyer);
   await customer.sees('An authority has revoked this');
   await customer.visit('purchases/licences');
   await customer.sees('misuse');
   await stage.shot(customer.page, 'licence-revoked');
   await customer.act('Appeal', { Reason: 'we kept to the terms' });
   await customer.sees('Under appeal');
-  const first = await openDesk(stage, 'X-LEADING-GROUP-1');
+  const first = await openConsoleAs(stage, 'X-LEADING-GROUP-1');
   await first.act('End the stop', { Reason: 'no grounds', 'Also signed by': { party: 'X-LEADING-GROUP-2' } });
-  await (await openDesk(stage, 'X-LEADING-GROUP-2')).act('Read the draft');
+  await (await openConsoleAs(stage, 'X-LEADING-GROUP-2')).act('Read the draft');
   await visit(customer, `#/order/${order}`);
   await customer.sees(/Extended by .+ for stops/);
 });

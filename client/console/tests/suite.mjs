@@ -6,7 +6,7 @@ import { generateKeyPairSync } from 'node:crypto';
 import { copyFileSync, chmodSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import test from 'node:test';
-import { fileOf, openDesk } from './clerk.mjs';
+import { fileOf, openConsoleAs } from './clerk.mjs';
 import { startStage } from './stage.mjs';
 
 const { SANQUAN_BIN, SANQUAN_PROFILE, SANQUAN_LISTING, SANQUAN_FILE, SANQUAN_CONTENT } = process.env;
@@ -78,6 +78,6 @@ async function takesFingerprint() {
 test('a company joins and buys with SM2 and SM3', async (context) => {
   stage = await startStage();
   context.after(() => stage.close());
-  clerk = await openDesk(stage);
+  clerk = await openConsoleAs(stage);
   for (const step of [otherKeyIsRefused, joins, makesEverydayKey, buys, takesFingerprint]) await step();
 });

@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import test from 'node:test';
-import { fileOf, openDesk } from './clerk.mjs';
+import { fileOf, openConsoleAs } from './clerk.mjs';
 import { startStage } from './stage.mjs';
 
 const [AUTHORITY, LEADER, SELLER] = ['X-INFORMATISATION-AUTHORITY', 'X-LEADING-GROUP-1', 'X-LAKE-WEATHER'];
@@ -234,7 +234,11 @@ async function getsNewKey() {
 test('a company joins, limits and removes a buyer, and replaces its lost key', async (context) => {
   stage = await startStage({ portal: { toml: TABLES } });
   context.after(() => stage.close());
-  [founder, buyer, office] = [await openDesk(stage), await openDesk(stage), await openDesk(stage, AUTHORITY)];
+  [founder, buyer, office] = [
+    await openConsoleAs(stage),
+    await openConsoleAs(stage),
+    await openConsoleAs(stage, AUTHORITY),
+  ];
   await Promise.all([sellerSells(), joins()]);
   const walk = [makesEverydayKey, invites, buys, staysWithinLimits, isChangedAndRemoved, isDeclined, getsNewKey];
   for (const step of walk) await step();

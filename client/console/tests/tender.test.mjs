@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { after, before, test } from 'node:test';
 import { fileURLToPath } from 'node:url';
-import { fileOf, openDesk } from './clerk.mjs';
+import { fileOf, openConsoleAs } from './clerk.mjs';
 import { proofread } from './proofreader.mjs';
 import { startStage } from './stage.mjs';
 
@@ -17,9 +17,9 @@ const waitsFor = ({ page }, name) => page.getByRole('button', { name, exact: tru
 
 before(async () => {
   stage = await startStage();
-  authority = await openDesk(stage, 'X-SECTOR-AUTHORITY', { address: '#/tender' });
-  platform = await openDesk(stage, 'X-PLATFORM-COMPANY');
-  rival = await openDesk(stage, 'X-DATA-EXCHANGE');
+  authority = await openConsoleAs(stage, 'X-SECTOR-AUTHORITY', { address: '#/tender' });
+  platform = await openConsoleAs(stage, 'X-PLATFORM-COMPANY');
+  rival = await openConsoleAs(stage, 'X-DATA-EXCHANGE');
 });
 after(() => stage.close());
 
@@ -63,7 +63,7 @@ test('the authority compares the bids, and everybody learns the result', async (
   await rival.sees('awarded to another bidder');
   await stage.shot(rival.page, 'tender-inbox');
 
-  const visitor = await openDesk(stage, undefined, { address: '#/tender' });
+  const visitor = await openConsoleAs(stage, undefined, { address: '#/tender' });
   findings.push(...(await proofread(stage, visitor.page, 'tender-list')));
   await visitor.follow(TITLE);
   await visitor.sees('the lower price');

@@ -17,7 +17,7 @@ const act = (signers, operation, fields) => stage.play('do', [signers, operation
 const cli = async (words, named) => JSON.parse((await stage.play('cli', ['--json', ...words], named)).stdout);
 const region = (name, on = page) => on.getByRole('region', { name, exact: true });
 const visit = (hash, on = page) => on.evaluate((address) => (location.hash = address), hash);
-const openTab = (name) => page.locator('.desk-tabs').getByRole('link', { name, exact: true }).click();
+const openTab = (name) => page.locator('.ui-tabs').getByRole('link', { name, exact: true }).click();
 const sale = (asset, seller, to, fen) => ({ asset, seller, buyer: to, price: cny(fen), client_reference: hex() });
 const registration = (title) => ({
   ...template,

@@ -15,7 +15,7 @@
 #include "client/support/batcher.h"
 #include "client/support/patience.h"
 #include "client/support/progress.h"
-#include "client/support/quota_trial.h"
+#include "client/support/quota_dry_run.h"
 #include "client/support/signing_keys.h"
 #include "ledger/base/amount.h"
 #include "ledger/codec/json_format.h"
@@ -196,9 +196,9 @@ Status note_results(const Batch& batch, const Result<std::vector<api::OperationR
 }
 
 // Leaves out what a quota would refuse, and notes that refusal as if the ledger had given it.
-class QuotaSieve {
+class QuotaFilter {
   public:
-    explicit QuotaSieve(const CatalogueImport& job) : job_(job) {}
+    explicit QuotaFilter(const CatalogueImport& job) : job_(job) {}
 
     Batch sift(Batch batch) {
         Batch untried = without_spent(std::move(batch));
@@ -206,11 +206,11 @@ class QuotaSieve {
         if (job_.ledger.sender_registers_owners) {
             return untried;
         }
-        Trial trial;
+        DryRun dry_run;
         for (const wire::Operation& operation : untried.operations) {
-            trial.add(operation);
+            dry_run.add(operation);
         }
-        const auto results = trial.run(job_.ledger.client.value(), job_.ledger.sender);
+        const auto results = dry_run.run(job_.ledger.client.value(), job_.ledger.sender);
         Batch fitting;
         for (std::size_t i = 0; i < untried.items.size(); ++i) {
             if (i < results.size() && note(quota_need(untried.operations[i]), results[i])) {
@@ -256,15 +256,15 @@ void warn_of_quota(const CatalogueImport& job) {
     if (!job.ledger.client || job.ledger.sender.empty() || job.ledger.sender_registers_owners) {
         return;
     }
-    Trial trial;
-    // The failure only ends the walk when the trial is full.
+    DryRun dry_run;
+    // The failure only ends the walk when the dry run is full.
     std::ignore = deliver_all(job, kSentBatch, [&](const Batch& batch) -> Status {
         const bool fits = std::ranges::all_of(
             batch.operations,
-            [&](const wire::Operation& operation) { return trial.add(operation); });
+            [&](const wire::Operation& operation) { return dry_run.add(operation); });
         return fits ? Status() : fail(Code::kTooLong);
     });
-    const auto results = trial.run(*job.ledger.client, job.ledger.sender);
+    const auto results = dry_run.run(*job.ledger.client, job.ledger.sender);
     const auto first = std::ranges::find_if(results, [](const api::OperationResult& result) {
         return refusing_quota(result).has_value();
     });
@@ -300,7 +300,7 @@ Status send_differences(const CatalogueImport& job) {
     SANQUAN_TRY_ASSIGN(const auto keys, signing_keys(job.session)(job.ledger.sender));
     Progress progress(job.session, job.session.say("Sending", "正在提交"));
     std::size_t sent = 0;
-    QuotaSieve sieve(job);
+    QuotaFilter sieve(job);
     return deliver_all(job, kSentBatch, [&](Batch whole) -> Status {
         const Batch batch = sieve.sift(std::move(whole));
         if (batch.items.empty()) {

@@ -30,7 +30,7 @@ bool carries_file(std::string_view target) {
 }
 
 // These requests are signed by a member, so they need not come from the user's own browser.
-void answer_with_papers(const PaperPost& papers, ServerRequest request, LocalConnection& browser) {
+void answer_with_papers(const PaperProxy& papers, ServerRequest request, LocalConnection& browser) {
     const Status read = read_whole_body(browser, kPaperBytesMax, request.body);
     if (const auto answer = read ? papers.ask(request) : tl::unexpected(read.error())) {
         relay_answer(*answer, browser);
@@ -40,7 +40,7 @@ void answer_with_papers(const PaperPost& papers, ServerRequest request, LocalCon
 }
 
 void answer_browser(const ConsoleFiles& files, NodeForwarder nodes, LocalDelivery& delivery,
-                    LocalBank& local_bank, const PaperPost& papers, LocalConnection& browser) {
+                    LocalBank& local_bank, const PaperProxy& papers, LocalConnection& browser) {
     SellerForwarder sellers;
     while (const auto request = browser.read()) {
         const std::string path = request->path();

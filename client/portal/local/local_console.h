@@ -6,7 +6,7 @@
 #include <functional>
 
 #include "client/portal/local/local_delivery.h"
-#include "client/portal/local/paper_post.h"
+#include "client/portal/local/paper_proxy.h"
 #include "ledger/display/console_files.h"
 
 namespace sanquan::portal {
@@ -16,7 +16,7 @@ struct LocalConsole {
     std::filesystem::path bank_folder;
     std::function<void(std::uint16_t port)> on_listening;
     OnResumed on_resumed;
-    PaperPost papers;
+    PaperProxy papers;
 };
 
 // Serves until the process ends. kAddressInUse, kBadProfile.

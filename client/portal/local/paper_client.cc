@@ -31,7 +31,7 @@ std::string path_in_topic(const api::Paper& paper) {
 Result<PaperClient> PaperClient::open(Session& session, const std::string& as,
                                       const std::string& portal) {
     SANQUAN_TRY_ASSIGN(const auto* profile, session.profile());
-    SANQUAN_TRY_ASSIGN(auto post, PaperPost::open(session, portal));
+    SANQUAN_TRY_ASSIGN(auto post, PaperProxy::open(session, portal));
     return PaperClient(session, profile->organisation_id(as), std::move(post));
 }
 

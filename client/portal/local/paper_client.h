@@ -1,21 +1,21 @@
-// Sends and reads papers with a key of the profile, as a browser does with its own. It fails as PaperPost does.
+// Sends and reads papers with a key of the profile, as a browser does with its own. It fails as PaperProxy does.
 #pragma once
 
 #include <string>
 #include <utility>
 
 #include "client/api/papers.h"
-#include "client/portal/local/paper_post.h"
+#include "client/portal/local/paper_proxy.h"
 
 namespace sanquan::portal {
 
 class PaperClient {
   public:
-    // `portal` is as for PaperPost::open. The key is loaded only when a request needs it.
+    // `portal` is as for PaperProxy::open. The key is loaded only when a request needs it.
     static Result<PaperClient> open(Session& session, const std::string& as,
                                     const std::string& portal);
 
-    [[nodiscard]] const PaperPost& post() const { return post_; }
+    [[nodiscard]] const PaperProxy& post() const { return post_; }
 
     [[nodiscard]] Result<api::ListOfPaper> list(const std::string& topic) const;
     [[nodiscard]] Result<api::Paper> send(const std::string& topic, const std::string& file,
@@ -27,7 +27,7 @@ class PaperClient {
                                 const std::string& reason = {}) const;
 
   private:
-    PaperClient(Session& session, std::string organisation, PaperPost post)
+    PaperClient(Session& session, std::string organisation, PaperProxy post)
         : session_(session), organisation_(std::move(organisation)), post_(std::move(post)) {}
 
     [[nodiscard]] Result<std::string> sign(const ServerRequest& request) const;
@@ -36,7 +36,7 @@ class PaperClient {
 
     Session& session_;
     std::string organisation_;
-    PaperPost post_;
+    PaperProxy post_;
     mutable const SigningKey* key_ = nullptr;
 };
 

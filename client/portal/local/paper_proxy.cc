@@ -1,4 +1,4 @@
-#include "client/portal/local/paper_post.h"
+#include "client/portal/local/paper_proxy.h"
 
 #include <fstream>
 
@@ -12,8 +12,8 @@
 
 namespace sanquan::portal {
 
-Result<PaperPost> PaperPost::open(Session& session, const std::string& named) {
-    PaperPost post;
+Result<PaperProxy> PaperProxy::open(Session& session, const std::string& named) {
+    PaperProxy post;
     SANQUAN_TRY_ASSIGN(post.chain_, session.chain());
     SANQUAN_TRY_ASSIGN(post.nodes_, session.all_nodes());
     const auto home = profile_home(session);
@@ -31,7 +31,7 @@ Result<PaperPost> PaperPost::open(Session& session, const std::string& named) {
     return post;
 }
 
-Status PaperPost::check_portal(const Language& language) const {
+Status PaperProxy::check_portal(const Language& language) const {
     if (!is_web_url(url_) || url_.find('@') != std::string::npos ||
         !(url_.starts_with("https://") || client::is_loopback(host_name_in(url_)))) {
         return fail(Code::kBadRequest,
@@ -54,12 +54,12 @@ Status PaperPost::check_portal(const Language& language) const {
     return {};
 }
 
-bool PaperPost::is_in_use() const {
+bool PaperProxy::is_in_use() const {
     std::error_code error;
     return !url_.empty() || std::filesystem::exists(folder_, error);
 }
 
-Result<client::HttpResponse> PaperPost::ask_portal(const ServerRequest& request) const {
+Result<client::HttpResponse> PaperProxy::ask_portal(const ServerRequest& request) const {
     CurlRequest aimed{url_ + request.target};
     aimed.method =
         request.method == "POST" ? CurlRequest::Method::kPost : CurlRequest::Method::kGet;
@@ -89,7 +89,7 @@ Result<client::HttpResponse> PaperPost::ask_portal(const ServerRequest& request)
     return response;
 }
 
-Result<client::HttpResponse> PaperPost::ask(const ServerRequest& request) const {
+Result<client::HttpResponse> PaperProxy::ask(const ServerRequest& request) const {
     if (!url_.empty()) {
         return ask_portal(request);
     }

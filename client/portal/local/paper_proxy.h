@@ -12,10 +12,10 @@
 
 namespace sanquan::portal {
 
-class PaperPost {
+class PaperProxy {
   public:
     // The profile remembers a `named` portal, and "none" makes it forget. kBadRequest, kWrongServer, kUnreachable, kIo.
-    static Result<PaperPost> open(Session& session, const std::string& named);
+    static Result<PaperProxy> open(Session& session, const std::string& named);
 
     // Empty without a portal.
     [[nodiscard]] const std::string& url() const { return url_; }

@@ -185,7 +185,7 @@ class LedgerClient:
         return next(iter((await self.report("deals", **query)).values()))
 
     async def report(self, name: str, /, **query: object) -> Report:
-        """A report of docs/reference/journal.md, such as "market-day", or your "statement", or what is "waiting" for you."""
+        """A report of docs/reference/reports.md, such as "market-day", or your "statement", or what is "waiting" for you."""
         path = f"/v1/{name}" if name in ("journal", "deals", "statement", "waiting") else f"/v1/reports/{name}"
         return Report([page async for page in self.pages(path, **query)])
 

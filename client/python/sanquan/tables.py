@@ -1,4 +1,4 @@
-"""The journal, statements and reports as rows or data frames (docs/reference/journal.md, docs/reference/journal.md)."""
+"""The journal, statements and reports as rows or data frames (docs/reference/journal.md, books.md, reports.md)."""
 
 from __future__ import annotations
 

@@ -18,7 +18,7 @@
 namespace sanquan::seller {
 
 // Calls are claimed when the oldest has waited this long, or when there are this many.
-struct ClaimRhythm {
+struct ClaimSchedule {
     std::chrono::milliseconds interval{5'000};
     std::uint64_t calls = 10'000;
 };
@@ -56,7 +56,7 @@ struct Meter {
 
 class KnownMeters {
   public:
-    KnownMeters(const std::filesystem::path& folder, ClaimRhythm rhythm, const CallLinks& links,
+    KnownMeters(const std::filesystem::path& folder, ClaimSchedule rhythm, const CallLinks& links,
                 NetworkThread& network)
         : rhythm_(rhythm), links_(links), network_(network), logs_(folder, network) {}
 
@@ -87,7 +87,7 @@ class KnownMeters {
     void claim_due(SteadyTime now);
     CallReport take_report();
 
-    ClaimRhythm rhythm_;
+    ClaimSchedule rhythm_;
     const CallLinks& links_;
     NetworkThread& network_;
     BuyerLogs logs_;

@@ -13,7 +13,7 @@ struct CallSettings {
     std::filesystem::path folder;  // of the buyers' logs
     ChainId chain;
     Bytes tls_key;  // as the ledger names it; a pass is good for this key alone
-    ClaimRhythm rhythm;
+    ClaimSchedule rhythm;
 };
 
 std::unique_ptr<AsyncHandler> make_call_handler(CallSettings settings, CallLinks links,

@@ -43,9 +43,9 @@ DeliveryService::DeliveryService(DeliverySettings settings, const SigningKey& de
       ledger_(settings_.ledger, delivery_key),
       replays_(settings_.start),
       limits_(settings_.downloads_per_buyer),
-      shelf_(settings_.folder, settings_.ledger.chain.content_hash(), log),
+      locator_(settings_.folder, settings_.ledger.chain.content_hash(), log),
       host_(settings_.host
-                ? std::make_unique<Host>(settings_.folder, *settings_.host, ledger_, shelf_, log)
+                ? std::make_unique<Host>(settings_.folder, *settings_.host, ledger_, locator_, log)
                 : nullptr) {}
 
 CallLinks DeliveryService::make_call_links() {
@@ -132,7 +132,7 @@ Result<ServerResponse> DeliveryService::answer_operator(const ServerRequest& req
 ServiceGauges DeliveryService::gauges() {
     std::error_code error;
     const std::uint64_t room = std::filesystem::space(settings_.folder, error).available;
-    return {limits_.downloads(), shelf_.size(),   check_ready().has_value(), offers_.failing(),
+    return {limits_.downloads(), locator_.size(), check_ready().has_value(), offers_.failing(),
             /*is_on_duty=*/true, check_.totals(), error ? 0 : room};
 }
 
@@ -274,7 +274,7 @@ Result<OfferedFile> DeliveryService::open_permitted(const Attempt& attempt,
     const OfferName name{download.asset, attempt.parts.question.hosted_for};
     auto opened = open_file(name, download.edition, access.fingerprint);
     // A recorded delivery is paid unless the buyer complains.
-    if (opened && access.must_deliver && !shelf_.reread_if_quick(*opened, access.fingerprint)) {
+    if (opened && access.must_deliver && !locator_.reread_if_quick(*opened, access.fingerprint)) {
         opened = open_file(name, download.edition, access.fingerprint);
     }
     if (!opened) {

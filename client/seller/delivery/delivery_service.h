@@ -16,7 +16,7 @@
 #include "client/seller/sealed/sealed_service.h"
 #include "client/seller/service_places.h"
 #include "client/seller/storage/edition_keeper.h"
-#include "client/seller/storage/file_shelf.h"
+#include "client/seller/storage/file_locator.h"
 
 namespace sanquan::seller {
 
@@ -94,13 +94,13 @@ class DeliveryService {
     LedgerLink ledger_;
     ReplayGuard replays_;
     BuyerLimits limits_;
-    FileShelf shelf_;
+    FileLocator locator_;
     DownloadCounts counts_{settings_.folder};
     FirstRows first_rows_;
     std::unique_ptr<Host> host_;  // null in a seller's own service
-    OfferStock stock_{shelf_, host_ ? &host_->files() : nullptr};
-    SealedService sealed_{settings_.folder, ledger_, shelf_, log_};
-    EditionKeeper keeper_{settings_.folder, settings_.ledger.chain.content_hash(), shelf_, log_};
+    OfferStock stock_{locator_, host_ ? &host_->files() : nullptr};
+    SealedService sealed_{settings_.folder, ledger_, locator_, log_};
+    EditionKeeper keeper_{settings_.folder, settings_.ledger.chain.content_hash(), locator_, log_};
     StockCheck check_{settings_.stock, stock_,
                       std::bind_front(&LedgerLink::load_editions, &ledger_), log_};
     OfferWatch offers_{ledger_, stock_, check_, settings_.keeps_copies ? &keeper_ : nullptr, log_};

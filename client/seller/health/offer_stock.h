@@ -1,10 +1,10 @@
-// Where a service's files are: on its shelf, or with `hosted` if it is a host. Any thread.
+// Where a service's files are: with its locator, or with `hosted` if it is a host. Any thread.
 #pragma once
 
 #include <string>
 
 #include "client/seller/host/hosted_files.h"
-#include "client/seller/storage/file_shelf.h"
+#include "client/seller/storage/file_locator.h"
 
 namespace sanquan::seller {
 
@@ -16,13 +16,13 @@ struct OfferName {
 };
 
 struct OfferStock {
-    FileShelf& shelf;
+    FileLocator& locator;
     HostedFiles* hosted = nullptr;
 
     [[nodiscard]] Result<OfferedFile> open(const OfferName& name, const std::string& fingerprint,
                                            Unhashed unhashed = Unhashed::kHash) const {
         return hosted != nullptr ? hosted->open(name.seller, name.asset, fingerprint, unhashed)
-                                 : shelf.open(name.asset, fingerprint, unhashed);
+                                 : locator.open(name.asset, fingerprint, unhashed);
     }
 };
 

@@ -101,7 +101,7 @@ void OfferWatch::note_last_block() {
         return;
     }
     next_block_note_ = WatchClock::now() + kBlockNotePause;
-    if (const Status noted = ledger_.note_last_block(stock_.shelf.folder());
+    if (const Status noted = ledger_.note_last_block(stock_.locator.folder());
         !noted && noted.error().code == Code::kHistoryChanged) {
         log_.warn("", noted.error());
     }
@@ -157,7 +157,7 @@ Status OfferWatch::load_offers() {
 void OfferWatch::look_at(const OfferName& name, const Offer& offer) {
     const std::string& asset = name.asset;
     Findings& findings = findings_[name];
-    const ListedPlaces places = stock_.shelf.places_of(asset);
+    const ListedPlaces places = stock_.locator.places_of(asset);
     if (keeper_ != nullptr && offer.is_sold && places.is_local && !places.is_being_hashed) {
         std::ignore = keep_editions(asset, offer, findings);
     }

@@ -179,7 +179,8 @@ void StockCheck::count(const OfferName& name, const OwedAsset& owed, const std::
         }
     });
     // A host hears of every upload, and need not look for one.
-    const bool is_steady = stock_.hosted != nullptr || stock_.shelf.places_of(name.asset).is_remote;
+    const bool is_steady =
+        stock_.hosted != nullptr || stock_.locator.places_of(name.asset).is_remote;
     const SteadyTime now = StockClock::now();
     std::unique_lock lock(mutex_);
     if (!entries_.contains(name)) {
@@ -214,7 +215,7 @@ void StockCheck::read(const OfferName& name, const OwedAsset& owed, const std::s
     bool is_complete = true;
     const Status walked = walk(name.asset, owed, stop, [&](const File& file) {
         const auto opened = stock_.open(name, file.content, Unhashed::kAccept);
-        if (!opened || stock_.shelf.was_read_within(*opened, settings_.read_every)) {
+        if (!opened || stock_.locator.was_read_within(*opened, settings_.read_every)) {
             return;
         }
         std::uint64_t paced = 0;
@@ -227,7 +228,7 @@ void StockCheck::read(const OfferName& name, const OwedAsset& owed, const std::s
             last = StockClock::now();
             return goes_on;
         };
-        if (const Status sound = stock_.shelf.reread(*opened, file.content, pace); !sound) {
+        if (const Status sound = stock_.locator.reread(*opened, file.content, pace); !sound) {
             is_complete = is_complete && sound.error().code == Code::kFileChanged;
             doubt(name);
         }
@@ -266,7 +267,7 @@ void StockCheck::save_report() {
     const boost::json::object report{{"time_ms", client::now_ms().value},
                                      {"gaps", std::move(gaps)}};
     // A full disk shows in the metrics, and `doctor` passes over an old report.
-    std::ignore = replace_file(stock_.shelf.folder() / kStockReportName,
+    std::ignore = replace_file(stock_.locator.folder() / kStockReportName,
                                boost::json::serialize(report) + '\n');
 }
 

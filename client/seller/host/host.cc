@@ -24,12 +24,12 @@ const char* hosted_kind_word(HostedFile::Kind kind) {
 }  // namespace
 
 Host::Host(std::filesystem::path folder, HostSettings settings, LedgerLink& ledger,
-           FileShelf& shelf, ServiceLog& log)
+           FileLocator& locator, ServiceLog& log)
     : folder_(std::move(folder)),
       settings_(std::move(settings)),
       ledger_(ledger),
       log_(log),
-      files_(folder_, ledger.chain().content_hash(), settings_.store, shelf) {}
+      files_(folder_, ledger.chain().content_hash(), settings_.store, locator) {}
 
 Result<std::vector<HostedOffer>> Host::load_offers(const std::string& asset) {
     if (!is_plain_code(asset)) {
@@ -91,7 +91,7 @@ Status Host::remove(const HostRequest& asked) {
             return fail(Code::kForbidden, "leave this host first: `sanquan trade end-hosting`");
         }
     }
-    return desk_.remove_if(asked.seller, [&](const HostedFile& file) {
+    return upload_handler_.remove_if(asked.seller, [&](const HostedFile& file) {
         return takes_all ||
                (file.asset == asked.piece.asset && file.content == asked.piece.content);
     });
@@ -106,8 +106,8 @@ Result<boost::json::object> Host::perform(const HostRequest& asked) {
         return boost::json::object();
     }
     const auto progress = asked.verb == HostRequest::Verb::kPiece
-                              ? desk_.take_piece(asked.seller, asked.piece)
-                              : desk_.take_sample(asked.seller, asked.piece);
+                              ? upload_handler_.take_piece(asked.seller, asked.piece)
+                              : upload_handler_.take_sample(asked.seller, asked.piece);
     // SECURITY: such a message may name a path or the disk's free space, so only the operator reads it.
     if (!progress && progress.error().code == Code::kIo) {
         log_.warn(asked.piece.asset, progress.error());

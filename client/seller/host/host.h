@@ -20,9 +20,9 @@ struct HostedOffer {
 
 class Host {
   public:
-    // The ledger, the shelf and the log must outlive it.
-    Host(std::filesystem::path folder, HostSettings settings, LedgerLink& ledger, FileShelf& shelf,
-         ServiceLog& log);
+    // The ledger, the locator and the log must outlive it.
+    Host(std::filesystem::path folder, HostSettings settings, LedgerLink& ledger,
+         FileLocator& locator, ServiceLog& log);
 
     HostedFiles& files() { return files_; }
 
@@ -42,8 +42,9 @@ class Host {
     LedgerLink& ledger_;
     ServiceLog& log_;
     HostedFiles files_;
-    UploadDesk desk_{files_, [this](const std::string& seller) { return quota_of(seller); }};
-    HostSweeper sweeper_{ledger_, desk_, log_, settings_.keep_after_leaving};
+    UploadHandler upload_handler_{files_,
+                                  [this](const std::string& seller) { return quota_of(seller); }};
+    HostSweeper sweeper_{ledger_, upload_handler_, log_, settings_.keep_after_leaving};
 };
 
 }  // namespace sanquan::seller

@@ -41,10 +41,10 @@ bool must_erase(const api::HostedAsset& row, const HostedFile& file) {
 
 }  // namespace
 
-HostSweeper::HostSweeper(LedgerLink& ledger, UploadDesk& desk, ServiceLog& log,
+HostSweeper::HostSweeper(LedgerLink& ledger, UploadHandler& upload_handler, ServiceLog& log,
                          std::chrono::milliseconds keep_after_leaving)
     : ledger_(ledger),
-      desk_(desk),
+      upload_handler_(upload_handler),
       log_(log),
       keep_(keep_after_leaving),
       thread_([this](const std::stop_token& stop) { run(stop); }) {}
@@ -64,7 +64,7 @@ Status HostSweeper::sweep(const std::stop_token& stop) {
     std::map<std::string, Hosted> hosted;  // by seller
     SANQUAN_TRY(ledger_.read_assets<api::HostedAssetPage>(
         "", [&](const api::HostedAsset& row) { hosted[row.seller()][row.asset()] = row; }));
-    for (const std::string& seller : desk_.files().load_sellers()) {
+    for (const std::string& seller : upload_handler_.files().load_sellers()) {
         const Status swept =
             stop.stop_requested() ? Status() : sweep_seller(seller, hosted[seller]);
         if (!swept && swept.error().code != Code::kFileNotReady) {
@@ -75,10 +75,10 @@ Status HostSweeper::sweep(const std::stop_token& stop) {
 }
 
 Status HostSweeper::sweep_seller(const std::string& seller, const Hosted& hosted) {
-    const fs::path marks = desk_.files().folder_of(seller) / "left";
+    const fs::path marks = upload_handler_.files().folder_of(seller) / "left";
     std::set<fs::path> spare;
     std::set<std::string> left;
-    for (const HostedFile& file : desk_.files().load_files(seller)) {
+    for (const HostedFile& file : upload_handler_.files().load_files(seller)) {
         const auto row = hosted.find(file.asset);
         // A withdrawn dataset is kept as long as one that has left.
         const bool has_left =
@@ -106,8 +106,8 @@ Status HostSweeper::sweep_seller(const std::string& seller, const Hosted& hosted
     if (spare.empty() && marked.empty()) {
         return {};
     }
-    return desk_.remove_if(seller,
-                           [&](const HostedFile& file) { return spare.contains(file.path); });
+    return upload_handler_.remove_if(
+        seller, [&](const HostedFile& file) { return spare.contains(file.path); });
 }
 
 }  // namespace sanquan::seller

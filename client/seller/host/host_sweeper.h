@@ -11,7 +11,7 @@
 #include <string>
 #include <thread>
 
-#include "client/seller/host/upload_desk.h"
+#include "client/seller/host/upload_handler.h"
 #include "client/seller/ledger_link.h"
 
 namespace sanquan::seller {
@@ -19,7 +19,7 @@ namespace sanquan::seller {
 class HostSweeper {
   public:
     // All of them must outlive it.
-    HostSweeper(LedgerLink& ledger, UploadDesk& desk, ServiceLog& log,
+    HostSweeper(LedgerLink& ledger, UploadHandler& upload_handler, ServiceLog& log,
                 std::chrono::milliseconds keep_after_leaving);
 
   private:
@@ -30,7 +30,7 @@ class HostSweeper {
     Status sweep_seller(const std::string& seller, const Hosted& hosted);
 
     LedgerLink& ledger_;
-    UploadDesk& desk_;
+    UploadHandler& upload_handler_;
     ServiceLog& log_;
     std::chrono::milliseconds keep_;
     std::jthread thread_;

@@ -87,8 +87,11 @@ Result<Bytes> load_stored_salt(const ObjectStore& store, const std::string& obje
 }  // namespace
 
 HostedFiles::HostedFiles(fs::path folder, HashAlgorithm algorithm, std::string store,
-                         FileShelf& shelf)
-    : folder_(std::move(folder)), algorithm_(algorithm), store_(std::move(store)), shelf_(shelf) {
+                         FileLocator& locator)
+    : folder_(std::move(folder)),
+      algorithm_(algorithm),
+      store_(std::move(store)),
+      locator_(locator) {
     for (const std::string& seller : load_sellers()) {
         for (const auto& [name, kind] : kHostedKinds) {
             for (const std::string& asset : sorted_names_in(folder_of(seller) / name)) {
@@ -151,7 +154,7 @@ std::optional<ServedFile> HostedFiles::find_object(const std::string& seller,
 }
 
 Result<ObjectStore> HostedFiles::find_store(const std::string& name) {
-    const auto list = shelf_.current_list();
+    const auto list = locator_.current_list();
     const auto store = list->stores.find(name);
     if (store == list->stores.end()) {
         return fail(Code::kStoreUnavailable, "the host's store is missing from its files.toml");
@@ -193,14 +196,14 @@ Result<OfferedFile> HostedFiles::open(const std::string& seller, const std::stri
                                       const std::string& content, Unhashed unhashed) {
     if (is_plain_code(seller) && names_a_copy(asset, content)) {
         if (const auto copy = find_kept_edition(folder_of(seller), asset, content)) {
-            return shelf_.open_unlisted(*copy, content, unhashed);
+            return locator_.open_unlisted(*copy, content, unhashed);
         }
         if (!store_.empty() && !find_object(seller, asset, content)) {
             SANQUAN_TRY(adopt_object(seller, asset, content));
         }
         if (const auto object = find_object(seller, asset, content)) {
             SANQUAN_TRY(find_store(object->store));
-            return shelf_.open_unlisted(*object, content, unhashed);
+            return locator_.open_unlisted(*object, content, unhashed);
         }
     }
     return fail(Code::kFileNotServed, "the seller has not uploaded this file to its host");

@@ -17,7 +17,7 @@
 #include <string_view>
 #include <vector>
 
-#include "client/seller/storage/file_shelf.h"
+#include "client/seller/storage/file_locator.h"
 #include "client/seller/storage/uploads.h"
 
 namespace sanquan::seller {
@@ -35,9 +35,9 @@ struct HostedFile {
 
 class HostedFiles {
   public:
-    // New files go to the table [stores.`store`] of files.toml, or to the disk if that is empty. The shelf must outlive this.
+    // New files go to the table [stores.`store`] of files.toml, or to the disk if that is empty. The locator must outlive this.
     HostedFiles(std::filesystem::path folder, HashAlgorithm algorithm, std::string store,
-                FileShelf& shelf);
+                FileLocator& locator);
 
     [[nodiscard]] HashAlgorithm algorithm() const { return algorithm_; }
     // `seller` must be a plain code, here and below.
@@ -47,10 +47,10 @@ class HostedFiles {
     // Those who have stored something for the asset. They may have removed it since, or have left.
     std::vector<std::string> sellers_of(const std::string& asset);
 
-    // The codes are those of FileShelf::open.
+    // The codes are those of FileLocator::open.
     Result<OfferedFile> open(const std::string& seller, const std::string& asset,
                              const std::string& content, Unhashed unhashed = Unhashed::kHash);
-    [[nodiscard]] FileShelf& shelf() const { return shelf_; }
+    [[nodiscard]] FileLocator& locator() const { return locator_; }
 
     // Takes over a whole part that has the piece's fingerprint. These three fail with kIo or kStoreUnavailable.
     Status add_file(const std::string& seller, const std::filesystem::path& part,
@@ -73,7 +73,7 @@ class HostedFiles {
     std::filesystem::path folder_;
     HashAlgorithm algorithm_;
     std::string store_;
-    FileShelf& shelf_;
+    FileLocator& locator_;
     std::mutex notes_mutex_;  // a reader may adopt an object while the writer adds it
     std::mutex mutex_;
     std::map<std::string, std::set<std::string>> sellers_;  // by asset

@@ -1,4 +1,4 @@
-#include "client/seller/host/upload_desk.h"
+#include "client/seller/host/upload_handler.h"
 
 #include <fmt/core.h>
 #include <unistd.h>
@@ -39,13 +39,13 @@ std::uint64_t counted_bytes(const std::vector<HostedFile>& files) {
     return sum;
 }
 
-UploadDesk::Seat& UploadDesk::seat_of(const std::string& seller) {
+UploadHandler::SellerState& UploadHandler::state_of(const std::string& seller) {
     const std::scoped_lock lock(mutex_);
-    return seats_[seller];
+    return sellers_[seller];
 }
 
-Status UploadDesk::check_quota(const std::string& seller, const UploadPiece& piece,
-                               bool is_sample) {
+Status UploadHandler::check_quota(const std::string& seller, const UploadPiece& piece,
+                                  bool is_sample) {
     auto others = files_.load_files(seller);
     std::erase_if(others, [&](const HostedFile& file) {
         return file.asset == piece.asset && file.content == piece.content &&
@@ -62,13 +62,13 @@ Status UploadDesk::check_quota(const std::string& seller, const UploadPiece& pie
 }
 
 // Does nothing while another of the seller's files is being checked. The seller asks again.
-void UploadDesk::begin_check(Seat& seat, const std::filesystem::path& part,
-                             std::function<Status()> work) {
-    if (is_check_running(seat.check)) {
+void UploadHandler::begin_check(SellerState& state, const std::filesystem::path& part,
+                                std::function<Status()> work) {
+    if (is_check_running(state.check)) {
         return;
     }
-    seat.checked_part = part;
-    seat.check = std::async(std::launch::async, [this, work = std::move(work)] {
+    state.checked_part = part;
+    state.check = std::async(std::launch::async, [this, work = std::move(work)] {
         std::unique_lock lock(mutex_);
         check_ended_.wait(lock, [this] { return checks_ < kChecksAtOnce; });
         ++checks_;
@@ -81,19 +81,19 @@ void UploadDesk::begin_check(Seat& seat, const std::filesystem::path& part,
     });
 }
 
-Result<UploadProgress> UploadDesk::advance(Seat& seat, const std::string& seller,
-                                           const UploadPiece& piece) {
+Result<UploadProgress> UploadHandler::advance(SellerState& state, const std::string& seller,
+                                              const UploadPiece& piece) {
     SANQUAN_TRY_ASSIGN(const auto part, upload_part(files_.folder_of(seller), piece));
-    if (seat.check.valid() && !is_check_running(seat.check)) {
-        if (seat.outcomes.size() == kOutcomesMax) {
-            seat.outcomes.clear();
+    if (state.check.valid() && !is_check_running(state.check)) {
+        if (state.outcomes.size() == kOutcomesMax) {
+            state.outcomes.clear();
         }
-        seat.outcomes[seat.checked_part] = std::exchange(seat.check, {}).get();
+        state.outcomes[state.checked_part] = std::exchange(state.check, {}).get();
     }
-    if (seat.check.valid() && seat.checked_part == part) {
+    if (state.check.valid() && state.checked_part == part) {
         return UploadProgress{piece.size};
     }
-    const auto outcome = seat.outcomes.extract(part);
+    const auto outcome = state.outcomes.extract(part);
     SANQUAN_TRY(outcome ? outcome.mapped() : Status());
     const auto go_on = [this](auto...) { return !is_stopping_; };
     UploadPiece whole = piece;
@@ -107,8 +107,8 @@ Result<UploadProgress> UploadDesk::advance(Seat& seat, const std::string& seller
         if (stored) {
             // The seller may have come because a buyer got wrong bytes, so no remembered fingerprint counts.
             const auto file = std::make_shared<OfferedFile>(*std::move(stored));
-            begin_check(seat, part, [this, file, whole, go_on] {
-                const Status sound = files_.shelf().reread(*file, whole.content, go_on);
+            begin_check(state, part, [this, file, whole, go_on] {
+                const Status sound = files_.locator().reread(*file, whole.content, go_on);
                 return sound || sound.error().code == Code::kFileChanged ? Status() : sound;
             });
             return UploadProgress{piece.size};
@@ -117,7 +117,7 @@ Result<UploadProgress> UploadDesk::advance(Seat& seat, const std::string& seller
     }
     SANQUAN_TRY_ASSIGN(const std::uint64_t received, append_upload(part, piece));
     if (received >= piece.size) {
-        begin_check(seat, part, [this, seller, part, whole, go_on]() -> Status {
+        begin_check(state, part, [this, seller, part, whole, go_on]() -> Status {
             SANQUAN_TRY(verify_upload(files_.algorithm(), part, whole, go_on));
             return files_.add_file(seller, part, whole, go_on);
         });
@@ -125,37 +125,38 @@ Result<UploadProgress> UploadDesk::advance(Seat& seat, const std::string& seller
     return UploadProgress{received};
 }
 
-Result<UploadProgress> UploadDesk::take_piece(const std::string& seller, const UploadPiece& piece) {
-    Seat& seat = seat_of(seller);
-    std::unique_lock lock(seat.mutex);
-    auto progress = advance(seat, seller, piece);
+Result<UploadProgress> UploadHandler::take_piece(const std::string& seller,
+                                                 const UploadPiece& piece) {
+    SellerState& state = state_of(seller);
+    std::unique_lock lock(state.mutex);
+    auto progress = advance(state, seller, piece);
     if (!progress || progress->is_stored || progress->received < piece.size) {
         return progress;
     }
-    const auto check = seat.check;
+    const auto check = state.check;
     lock.unlock();
     check.wait_for(++waiting_ <= kChecksAtOnce ? kCheckWait : std::chrono::seconds(0));
     --waiting_;
     lock.lock();
-    return advance(seat, seller, piece);
+    return advance(state, seller, piece);
 }
 
-Result<UploadProgress> UploadDesk::take_sample(const std::string& seller,
-                                               const UploadPiece& sample) {
+Result<UploadProgress> UploadHandler::take_sample(const std::string& seller,
+                                                  const UploadPiece& sample) {
     if (hash(files_.algorithm(), {sample.bytes}).hex() != sample.content) {
         return fail(Code::kWrongContent, "the sample has another digest");
     }
-    const std::scoped_lock lock(seat_of(seller).mutex);
+    const std::scoped_lock lock(state_of(seller).mutex);
     SANQUAN_TRY(check_quota(seller, sample, /*is_sample=*/true));
     SANQUAN_TRY(files_.add_sample(seller, sample.asset, Bytes(sample.bytes)));
     return UploadProgress{sample.size, /*is_stored=*/true};
 }
 
-Status UploadDesk::remove_if(const std::string& seller,
-                             const std::function<bool(const HostedFile&)>& is_chosen) {
-    Seat& seat = seat_of(seller);
-    const std::scoped_lock lock(seat.mutex);
-    if (is_check_running(seat.check)) {
+Status UploadHandler::remove_if(const std::string& seller,
+                                const std::function<bool(const HostedFile&)>& is_chosen) {
+    SellerState& state = state_of(seller);
+    const std::scoped_lock lock(state.mutex);
+    if (is_check_running(state.check)) {
         return fail(Code::kFileNotReady);
     }
     for (const HostedFile& file : files_.load_files(seller)) {

@@ -27,15 +27,15 @@ struct UploadProgress {
 // What the files count against a quota. An unfinished one counts in full, so that it can always be finished.
 std::uint64_t counted_bytes(const std::vector<HostedFile>& files);
 
-class UploadDesk {
+class UploadHandler {
   public:
     using Quotas = std::function<std::uint64_t(const std::string& seller)>;
 
-    UploadDesk(HostedFiles& files, Quotas quota_of)
+    UploadHandler(HostedFiles& files, Quotas quota_of)
         : files_(files), quota_of_(std::move(quota_of)) {}
-    UploadDesk(const UploadDesk&) = delete;
-    UploadDesk& operator=(const UploadDesk&) = delete;
-    ~UploadDesk() { is_stopping_ = true; }
+    UploadHandler(const UploadHandler&) = delete;
+    UploadHandler& operator=(const UploadHandler&) = delete;
+    ~UploadHandler() { is_stopping_ = true; }
 
     [[nodiscard]] const HostedFiles& files() const { return files_; }
 
@@ -51,17 +51,19 @@ class UploadDesk {
     // BOUND: each check holds one part of an S3 object in memory, and each waiting request one of the server's threads.
     static constexpr int kChecksAtOnce = 4;
 
-    struct Seat {
+    struct SellerState {
         std::mutex mutex;
         std::filesystem::path checked_part;
         std::shared_future<Status> check;
         std::map<std::filesystem::path, Status> outcomes;  // that the seller has not asked for yet
     };
 
-    Seat& seat_of(const std::string& seller);
+    SellerState& state_of(const std::string& seller);
     Status check_quota(const std::string& seller, const UploadPiece& piece, bool is_sample);
-    Result<UploadProgress> advance(Seat& seat, const std::string& seller, const UploadPiece& piece);
-    void begin_check(Seat& seat, const std::filesystem::path& part, std::function<Status()> work);
+    Result<UploadProgress> advance(SellerState& state, const std::string& seller,
+                                   const UploadPiece& piece);
+    void begin_check(SellerState& state, const std::filesystem::path& part,
+                     std::function<Status()> work);
 
     HostedFiles& files_;
     Quotas quota_of_;
@@ -70,7 +72,7 @@ class UploadDesk {
     std::mutex mutex_;
     std::condition_variable check_ended_;
     int checks_ = 0;
-    std::map<std::string, Seat> seats_;  // last, because its end waits for the checks
+    std::map<std::string, SellerState> sellers_;  // last, because its end waits for the checks
 };
 
 }  // namespace sanquan::seller

@@ -14,7 +14,7 @@
 #include <memory>
 #include <string>
 
-#include "client/seller/storage/file_shelf.h"
+#include "client/seller/storage/file_locator.h"
 #include "ledger/proof/sealed_copy.h"
 
 namespace sanquan::seller {

@@ -135,16 +135,16 @@ Status KeyReleaser::sign_release(const OrderKey& key, const api::OrderAnswer& an
         return fail(Code::kCopyMismatch, "the key stays secret");
     }
     // The dry run. It needs no key, which the node would otherwise see.
-    SANQUAN_TRY_ASSIGN(const auto trial,
+    SANQUAN_TRY_ASSIGN(const auto dry_run,
                        ledger_.get_current<api::AccessAnswer>("/v1/access?sealed=true&order=" +
                                                               client::encode_segment(key.order)));
-    if (trial.code() != "OK") {
-        return fail(find_code(trial.code()).value_or(Code::kRefusedByLedger),
+    if (dry_run.code() != "OK") {
+        return fail(find_code(dry_run.code()).value_or(Code::kRefusedByLedger),
                     "the key stays secret");
     }
     const std::uint64_t deadline_ms = seal.release_deadline_ms();
     const std::uint64_t spare_ms = (deadline_ms - seal.confirmed_ms()) / 4;
-    const std::uint64_t now_ms = std::max(client::now_ms().value, trial.stamp().time_ms());
+    const std::uint64_t now_ms = std::max(client::now_ms().value, dry_run.stamp().time_ms());
     if (now_ms + spare_ms > deadline_ms) {
         return fail(Code::kOrderDeadline, "too little time is left, so the key stays secret");
     }

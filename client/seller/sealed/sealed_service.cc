@@ -12,10 +12,10 @@ constexpr std::chrono::milliseconds kStatesWait{500};
 
 }  // namespace
 
-SealedService::SealedService(std::filesystem::path folder, LedgerLink& ledger, FileShelf& shelf,
+SealedService::SealedService(std::filesystem::path folder, LedgerLink& ledger, FileLocator& locator,
                              ServiceLog& log)
     : folder_(std::move(folder)),
-      shelf_(shelf),
+      locator_(locator),
       releaser_(folder_, ledger, log, [this](const OrderKey& key, const std::stop_token& stop) {
           return load_root(key, stop);
       }) {}
@@ -23,7 +23,7 @@ SealedService::SealedService(std::filesystem::path folder, LedgerLink& ledger, F
 // `sanquan sell --sealed` has done this already, unless the service runs on another machine.
 Status SealedService::prepare_states(const std::string& asset, const std::string& fingerprint) {
     const auto save = [this, asset, fingerprint]() -> Status {
-        SANQUAN_TRY_ASSIGN(const OfferedFile file, shelf_.open(asset, fingerprint));
+        SANQUAN_TRY_ASSIGN(const OfferedFile file, locator_.open(asset, fingerprint));
         Status saved = save_chunk_states(folder_, fingerprint, file, [this](std::uint64_t) {
             return !stopping_.stop_requested();
         });
@@ -56,7 +56,7 @@ Status SealedService::prepare_states(const std::string& asset, const std::string
 Result<MerkleRoot> SealedService::load_root(const OrderKey& key, const std::stop_token& stop) {
     const auto open = [&]() -> Result<std::unique_ptr<Source>> {
         SANQUAN_TRY(prepare_states(key.asset, key.fingerprint));
-        SANQUAN_TRY_ASSIGN(OfferedFile file, shelf_.open(key.asset, key.fingerprint));
+        SANQUAN_TRY_ASSIGN(OfferedFile file, locator_.open(key.asset, key.fingerprint));
         return open_sealed_copy(key, std::move(file), [] {});
     };
     return load_own_root(key, open, stop);

@@ -7,14 +7,14 @@
 #include <stop_token>
 
 #include "client/seller/sealed/key_releaser.h"
-#include "client/seller/storage/file_shelf.h"
+#include "client/seller/storage/file_locator.h"
 
 namespace sanquan::seller {
 
 class SealedService {
   public:
     // The three must outlive it, and it must outlive the sources that it makes.
-    SealedService(std::filesystem::path folder, LedgerLink& ledger, FileShelf& shelf,
+    SealedService(std::filesystem::path folder, LedgerLink& ledger, FileLocator& locator,
                   ServiceLog& log);
     SealedService(const SealedService&) = delete;
     SealedService& operator=(const SealedService&) = delete;
@@ -29,7 +29,7 @@ class SealedService {
     Result<MerkleRoot> load_root(const OrderKey& key, const std::stop_token& stop);
 
     std::filesystem::path folder_;
-    FileShelf& shelf_;
+    FileLocator& locator_;
     std::stop_source stopping_;
     std::mutex mutex_;
     std::map<std::string, std::shared_future<Status>> preparing_;  // by fingerprint

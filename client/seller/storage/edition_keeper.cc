@@ -19,10 +19,10 @@ constexpr int kLowestPriority = 19;
 }  // namespace
 
 EditionKeeper::EditionKeeper(std::filesystem::path folder, HashAlgorithm algorithm,
-                             FileShelf& shelf, ServiceLog& log)
+                             FileLocator& locator, ServiceLog& log)
     : folder_(std::move(folder)),
       algorithm_(algorithm),
-      shelf_(shelf),
+      locator_(locator),
       log_(log),
       thread_([this](const std::stop_token& stop) { run(stop); }) {}
 
@@ -83,7 +83,7 @@ void EditionKeeper::run(const std::stop_token& stop) {
         const Content content = std::move(waiting_.front());
         waiting_.pop_front();
         lock.unlock();
-        const auto file = shelf_.open(content.first, content.second);
+        const auto file = locator_.open(content.first, content.second);
         const bool has_original = file && !file->original.empty();
         if (has_original) {
             copy(content, *file, stop);

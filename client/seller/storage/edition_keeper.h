@@ -15,15 +15,15 @@
 #include <utility>
 
 #include "client/seller/service_log.h"
-#include "client/seller/storage/file_shelf.h"
+#include "client/seller/storage/file_locator.h"
 #include "ledger/crypto/digest.h"
 
 namespace sanquan::seller {
 
 class EditionKeeper {
   public:
-    // The shelf and the log must outlive it.
-    EditionKeeper(std::filesystem::path folder, HashAlgorithm algorithm, FileShelf& shelf,
+    // The locator and the log must outlive it.
+    EditionKeeper(std::filesystem::path folder, HashAlgorithm algorithm, FileLocator& locator,
                   ServiceLog& log);
 
     // `file` has this fingerprint. A failure is logged, and the original is served as before.
@@ -40,7 +40,7 @@ class EditionKeeper {
 
     std::filesystem::path folder_;
     HashAlgorithm algorithm_;
-    FileShelf& shelf_;
+    FileLocator& locator_;
     ServiceLog& log_;
     std::mutex mutex_;
     std::condition_variable_any work_added_;

@@ -1,4 +1,4 @@
-#include "client/seller/storage/file_shelf.h"
+#include "client/seller/storage/file_locator.h"
 
 #include <algorithm>
 #include <chrono>
@@ -52,13 +52,13 @@ std::vector<ServedFile> latest_files(const ServedFiles& list, const std::string&
 
 }  // namespace
 
-FileShelf::FileShelf(std::filesystem::path folder, HashAlgorithm algorithm, ServiceLog& log)
+FileLocator::FileLocator(std::filesystem::path folder, HashAlgorithm algorithm, ServiceLog& log)
     : folder_(std::move(folder)),
       algorithm_(algorithm),
       log_(log),
       hasher_([this](const std::stop_token& stop) { hash_files(stop); }) {}
 
-std::shared_ptr<const ServedFiles> FileShelf::current_list() {
+std::shared_ptr<const ServedFiles> FileLocator::current_list() {
     const std::scoped_lock lock(mutex_);
     std::string version = local_version(folder_ / kFileListName);
     if (version == list_version_) {
@@ -74,7 +74,7 @@ std::shared_ptr<const ServedFiles> FileShelf::current_list() {
     return list_;
 }
 
-void FileShelf::take_list(ServedFiles list) {
+void FileLocator::take_list(ServedFiles list) {
     const auto before = entries_of(*list_);
     const auto now = entries_of(list);
     for (const auto& [asset, file] : std::views::reverse(list.files)) {
@@ -89,7 +89,7 @@ void FileShelf::take_list(ServedFiles list) {
     work_added_.notify_one();
 }
 
-Result<std::string> FileShelf::fingerprint_of(const ServedFile& file, Source& source) {
+Result<std::string> FileLocator::fingerprint_of(const ServedFile& file, Source& source) {
     if (source.facts().size <= kHashedAtOnceBytesMax) {
         return load_fingerprint(folder_, algorithm_, source, file.salt,
                                 [](std::uint64_t) { return true; });
@@ -105,14 +105,14 @@ Result<std::string> FileShelf::fingerprint_of(const ServedFile& file, Source& so
     return fail(Code::kFileNotReady);
 }
 
-void FileShelf::note_content(const ServedFile& file, const std::string& fingerprint) {
+void FileLocator::note_content(const ServedFile& file, const std::string& fingerprint) {
     const std::scoped_lock lock(mutex_);
     found_[{file.asset, fingerprint}] = file;
 }
 
 // Only the seller can mend its store, so the log gets each new reason, whoever asked.
-Result<std::unique_ptr<Source>> FileShelf::open_and_report(const ServedFiles& list,
-                                                           const ServedFile& file) {
+Result<std::unique_ptr<Source>> FileLocator::open_and_report(const ServedFiles& list,
+                                                             const ServedFile& file) {
     auto source = open_source(list, file);
     if (!file.store.empty()) {
         const std::scoped_lock lock(mutex_);
@@ -127,8 +127,8 @@ Result<std::unique_ptr<Source>> FileShelf::open_and_report(const ServedFiles& li
     return source;
 }
 
-Result<OfferedFile> FileShelf::open_file(const ServedFiles& list, const ServedFile& file,
-                                         const std::string& fingerprint, bool is_listed) {
+Result<OfferedFile> FileLocator::open_file(const ServedFiles& list, const ServedFile& file,
+                                           const std::string& fingerprint, bool is_listed) {
     SANQUAN_TRY_ASSIGN(auto source, open_and_report(list, file));
     SANQUAN_TRY_ASSIGN(const std::string found, fingerprint_of(file, *source));
     if (!fingerprint.empty() && found != fingerprint) {
@@ -140,7 +140,7 @@ Result<OfferedFile> FileShelf::open_file(const ServedFiles& list, const ServedFi
     return OfferedFile{std::move(source), file.salt, is_listed ? file.path : ""};
 }
 
-std::vector<ServedFile> FileShelf::likely_files(const ServedFiles& list, const Content& content) {
+std::vector<ServedFile> FileLocator::likely_files(const ServedFiles& list, const Content& content) {
     auto files = latest_files(list, content.first, kLatestFilesTried);
     const std::scoped_lock lock(mutex_);
     if (const auto known = found_.find(content); known != found_.end()) {
@@ -151,7 +151,7 @@ std::vector<ServedFile> FileShelf::likely_files(const ServedFiles& list, const C
 }
 
 // After a miss among many files. Returns whether one that was never hashed may still have the fingerprint.
-bool FileShelf::look_through(const ServedFiles& list, const std::string& asset) {
+bool FileLocator::look_through(const ServedFiles& list, const std::string& asset) {
     if (latest_files(list, asset, kLatestFilesTried + 1).size() <= kLatestFilesTried) {
         return false;
     }
@@ -170,8 +170,8 @@ bool FileShelf::look_through(const ServedFiles& list, const std::string& asset) 
     return false;
 }
 
-Result<OfferedFile> FileShelf::open_unlisted(const ServedFile& file, const std::string& fingerprint,
-                                             Unhashed unhashed) {
+Result<OfferedFile> FileLocator::open_unlisted(const ServedFile& file,
+                                               const std::string& fingerprint, Unhashed unhashed) {
     if (unhashed == Unhashed::kAccept) {
         SANQUAN_TRY_ASSIGN(auto source, open_source(*current_list(), file));
         if (!is_known_to_differ(folder_, algorithm_, source->facts(), file.salt, fingerprint)) {
@@ -181,8 +181,8 @@ Result<OfferedFile> FileShelf::open_unlisted(const ServedFile& file, const std::
     return open_file(*current_list(), file, fingerprint, /*is_listed=*/false);
 }
 
-Status FileShelf::reread(const OfferedFile& file, const std::string& fingerprint,
-                         const std::function<bool(std::uint64_t)>& go_on) {
+Status FileLocator::reread(const OfferedFile& file, const std::string& fingerprint,
+                           const std::function<bool(std::uint64_t)>& go_on) {
     const SourceFacts& facts = file.source->facts();
     auto found = hash_source(algorithm_, *file.source, file.salt, go_on);
     // A disk that cannot read an open file has lost it.
@@ -194,19 +194,19 @@ Status FileShelf::reread(const OfferedFile& file, const std::string& fingerprint
     return *found == fingerprint ? Status() : fail(Code::kFileChanged, "the file is damaged");
 }
 
-Status FileShelf::reread_if_quick(const OfferedFile& file, const std::string& fingerprint) {
+Status FileLocator::reread_if_quick(const OfferedFile& file, const std::string& fingerprint) {
     const SourceFacts& facts = file.source->facts();
     return facts.is_remote || facts.size > kHashedAtOnceBytesMax
                ? Status()
                : reread(file, fingerprint, [](std::uint64_t) { return true; });
 }
 
-bool FileShelf::was_read_within(const OfferedFile& file, std::chrono::milliseconds age) const {
+bool FileLocator::was_read_within(const OfferedFile& file, std::chrono::milliseconds age) const {
     return was_hashed_within(folder_, algorithm_, file.source->facts(), file.salt, age);
 }
 
-Result<OfferedFile> FileShelf::open(const std::string& asset, const std::string& fingerprint,
-                                    Unhashed unhashed) {
+Result<OfferedFile> FileLocator::open(const std::string& asset, const std::string& fingerprint,
+                                      Unhashed unhashed) {
     const auto list = current_list();
     Error refusal{Code::kFileNotServed, "the asset is not in the seller's list of files"};
     if (const auto kept = find_kept_edition(folder_, asset, fingerprint)) {
@@ -229,7 +229,7 @@ Result<OfferedFile> FileShelf::open(const std::string& asset, const std::string&
     return look_through(*list, asset) ? fail(Code::kFileNotReady) : tl::unexpected(refusal);
 }
 
-ListedPlaces FileShelf::places_of(const std::string& asset) {
+ListedPlaces FileLocator::places_of(const std::string& asset) {
     ListedPlaces places;
     for (const ServedFile& file : latest_files(*current_list(), asset, kLatestFilesTried)) {
         (file.store.empty() ? places.is_local : places.is_remote) = true;
@@ -239,7 +239,7 @@ ListedPlaces FileShelf::places_of(const std::string& asset) {
     return places;
 }
 
-void FileShelf::hash_files(const std::stop_token& stop) {
+void FileLocator::hash_files(const std::stop_token& stop) {
     const auto has_work = [this] {
         return !wanted_.empty() || !added_.empty() || !rechecked_.empty();
     };

@@ -44,9 +44,9 @@ enum class Unhashed : std::uint8_t {
     kAccept,  // SECURITY: only for checks; never send such a file
 };
 
-class FileShelf {
+class FileLocator {
   public:
-    FileShelf(std::filesystem::path folder, HashAlgorithm algorithm, ServiceLog& log);
+    FileLocator(std::filesystem::path folder, HashAlgorithm algorithm, ServiceLog& log);
 
     // An empty `fingerprint` matches any listed file. kFileNotServed, kFileChanged, kFileNotReady, kStoreUnavailable.
     Result<OfferedFile> open(const std::string& asset, const std::string& fingerprint,

@@ -14,8 +14,8 @@ namespace {
 
 namespace fs = std::filesystem;
 
-Result<fs::path> shelve_own_upload(const fs::path& folder, const fs::path& part,
-                                   const UploadPiece& piece) {
+Result<fs::path> store_own_upload(const fs::path& folder, const fs::path& part,
+                                  const UploadPiece& piece) {
     // A series grows for years, so its editions stay out of the list of files.
     if (piece.is_edition) {
         return move_into_editions(folder, {piece.asset, part, piece.salt, piece.content});
@@ -90,7 +90,7 @@ Status save_upload_piece(const fs::path& folder, HashAlgorithm algorithm,
         return {};
     }
     SANQUAN_TRY(verify_upload(algorithm, part, piece, [](std::uint64_t) { return true; }));
-    SANQUAN_TRY_ASSIGN(const auto file, shelve_own_upload(folder, part, piece));
+    SANQUAN_TRY_ASSIGN(const auto file, store_own_upload(folder, part, piece));
     SANQUAN_TRY_ASSIGN(const auto source, open_local_source(file));
     remember_fingerprint(folder, algorithm, source->facts(), piece.salt, piece.content);
     return {};

@@ -1,4 +1,4 @@
-#include "client/support/http/seats.h"
+#include "client/support/http/connection_slots.h"
 
 #include <sys/socket.h>
 
@@ -12,15 +12,15 @@ namespace sanquan::inline support {
 namespace {
 
 // Its own thread then wakes, fails and leaves.
-void cut_seat(Seats::Taken& seat) {
-    if (seat.socket >= 0) {
-        ::shutdown(std::exchange(seat.socket, -1), SHUT_RDWR);
+void cut_slot(ConnectionSlots::Taken& slot) {
+    if (slot.socket >= 0) {
+        ::shutdown(std::exchange(slot.socket, -1), SHUT_RDWR);
     }
 }
 
 }  // namespace
 
-std::optional<Seats::Seat> Seats::take(const std::string& visitor, int socket) {
+std::optional<ConnectionSlots::Slot> ConnectionSlots::take(const std::string& visitor, int socket) {
     std::unique_lock lock(mutex_);
     // BOUND: a connection that was cut keeps its thread until that has noticed.
     const auto has_thread = [this] { return taken_.size() < 2 * count_; };
@@ -30,60 +30,60 @@ std::optional<Seats::Seat> Seats::take(const std::string& visitor, int socket) {
     return taken_.insert(taken_.end(), {visitor, socket});
 }
 
-bool Seats::make_room() {
-    const auto is_open = [](const Taken& seat) { return seat.socket >= 0; };
+bool ConnectionSlots::make_room() {
+    const auto is_open = [](const Taken& slot) { return slot.socket >= 0; };
     if (std::cmp_less(std::ranges::count_if(taken_, is_open), count_)) {
         return true;
     }
     std::map<std::string_view, int> counts;
-    for (const Taken& seat : taken_) {
-        counts[seat.visitor] += is_open(seat) ? 1 : 0;
+    for (const Taken& slot : taken_) {
+        counts[slot.visitor] += is_open(slot) ? 1 : 0;
     }
-    const auto stays = [&](const Taken& seat) {
-        return !is_open(seat) || seat.doing == Doing::kWorking;
+    const auto stays = [&](const Taken& slot) {
+        return !is_open(slot) || slot.activity == Activity::kWorking;
     };
-    Taken& first = *std::ranges::min_element(taken_, {}, [&](const Taken& seat) {
-        return std::tuple(stays(seat), -counts[seat.visitor], seat.doing, seat.since);
+    Taken& first = *std::ranges::min_element(taken_, {}, [&](const Taken& slot) {
+        return std::tuple(stays(slot), -counts[slot.visitor], slot.activity, slot.since);
     });
     if (stays(first)) {
         return false;
     }
-    cut_seat(first);
+    cut_slot(first);
     return true;
 }
 
-void Seats::note(Seat seat, Doing doing) {
+void ConnectionSlots::note(Slot slot, Activity activity) {
     const std::scoped_lock lock(mutex_);
-    seat->doing = doing;
-    seat->since = std::chrono::steady_clock::now();
+    slot->activity = activity;
+    slot->since = std::chrono::steady_clock::now();
 }
 
-void Seats::pass_to(Seat seat, const std::string& visitor) {
+void ConnectionSlots::pass_to(Slot slot, const std::string& visitor) {
     const std::scoped_lock lock(mutex_);
-    seat->visitor = visitor;
+    slot->visitor = visitor;
 }
 
-void Seats::forget_socket(Seat seat) {
+void ConnectionSlots::forget_socket(Slot slot) {
     const std::scoped_lock lock(mutex_);
-    seat->socket = -1;
+    slot->socket = -1;
 }
 
-void Seats::leave(Seat seat) {
+void ConnectionSlots::leave(Slot slot) {
     const std::scoped_lock lock(mutex_);
-    taken_.erase(seat);
+    taken_.erase(slot);
     left_.notify_all();
 }
 
-void Seats::clear(std::chrono::seconds grace) {
+void ConnectionSlots::clear(std::chrono::seconds grace) {
     std::unique_lock lock(mutex_);
-    for (Taken& seat : taken_) {
-        if (seat.doing == Doing::kIdling) {
-            cut_seat(seat);
+    for (Taken& slot : taken_) {
+        if (slot.activity == Activity::kIdling) {
+            cut_slot(slot);
         }
     }
     const auto is_empty = [this] { return taken_.empty(); };
     left_.wait_for(lock, grace, is_empty);
-    std::ranges::for_each(taken_, cut_seat);
+    std::ranges::for_each(taken_, cut_slot);
     left_.wait(lock, is_empty);
 }
 

@@ -15,29 +15,29 @@
 
 namespace sanquan::inline support {
 
-class Seats {
+class ConnectionSlots {
   public:
     // In the order in which connections are given up. One that works is never.
-    enum class Doing : std::uint8_t { kIdling, kAwaitingClient, kWorking };
+    enum class Activity : std::uint8_t { kIdling, kAwaitingClient, kWorking };
 
     struct Taken {
         std::string visitor;
         int socket = -1;  // -1 once it is cut or closed
-        Doing doing = Doing::kIdling;
+        Activity activity = Activity::kIdling;
         std::chrono::steady_clock::time_point since = std::chrono::steady_clock::now();
     };
-    using Seat = std::list<Taken>::iterator;
+    using Slot = std::list<Taken>::iterator;
 
-    explicit Seats(std::size_t count) : count_(count) {}
+    explicit ConnectionSlots(std::size_t count) : count_(count) {}
 
     // Nothing if no connection can make room.
-    std::optional<Seat> take(const std::string& visitor, int socket);
-    void note(Seat seat, Doing doing);
+    std::optional<Slot> take(const std::string& visitor, int socket);
+    void note(Slot slot, Activity activity);
     // A web server's connection carries one visitor after another.
-    void pass_to(Seat seat, const std::string& visitor);
+    void pass_to(Slot slot, const std::string& visitor);
     // ORDER: before the socket is closed, because its number may then become another's.
-    void forget_socket(Seat seat);
-    void leave(Seat seat);
+    void forget_socket(Slot slot);
+    void leave(Slot slot);
 
     // Cuts the idle connections now and the others after `grace`, and waits until all have left.
     void clear(std::chrono::seconds grace);

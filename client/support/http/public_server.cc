@@ -5,7 +5,7 @@
 #include <utility>
 
 #include "client/support/http/blocking_connection.h"
-#include "client/support/http/seats.h"
+#include "client/support/http/connection_slots.h"
 #include "client/support/http/server_loop.h"
 
 namespace sanquan::inline support {
@@ -39,17 +39,18 @@ struct PublicParts {
     const PublicServer& server;
     const PublicHooks& hooks;
     boost::asio::ssl::context tls{boost::asio::ssl::context::tls_server};
-    Seats seats{server.connections_max};
+    ConnectionSlots slots{server.connections_max};
 };
 
 class PublicConnection final : public BlockingConnection {
   public:
-    PublicConnection(TcpSocket accepted, std::string address, PublicParts& parts, Seats::Seat seat)
+    PublicConnection(TcpSocket accepted, std::string address, PublicParts& parts,
+                     ConnectionSlots::Slot slot)
         : BlockingConnection(std::move(accepted), std::move(address),
                              blocking_limits([](std::string_view /*target*/) { return true; })),
           parts_(parts),
-          seat_(seat) {}
-    ~PublicConnection() override { parts_.seats.leave(seat_); }
+          slot_(slot) {}
+    ~PublicConnection() override { parts_.slots.leave(slot_); }
 
     void run() {
         if (!parts_.server.certificate.empty()) {
@@ -60,13 +61,13 @@ class PublicConnection final : public BlockingConnection {
     }
 
     std::optional<ServerRequest> read() override {
-        waiting_ = Seats::Doing::kIdling;
+        waiting_ = ConnectionSlots::Activity::kIdling;
         auto request = BlockingConnection::read();
-        waiting_ = Seats::Doing::kAwaitingClient;
+        waiting_ = ConnectionSlots::Activity::kAwaitingClient;
         if (request) {
             request->peer = visitor_address(peer(), request->header("x-forwarded-for"),
                                             parts_.server.web_servers);
-            parts_.seats.pass_to(seat_, request->peer);
+            parts_.slots.pass_to(slot_, request->peer);
         }
         return request;
     }
@@ -78,7 +79,7 @@ class PublicConnection final : public BlockingConnection {
     }
 
     void close(const Error& reason) override {
-        parts_.seats.forget_socket(seat_);
+        parts_.slots.forget_socket(slot_);
         HttpConnection::close(reason);
     }
 
@@ -86,15 +87,15 @@ class PublicConnection final : public BlockingConnection {
 
   private:
     bool complete() override {
-        parts_.seats.note(seat_, waiting_);
+        parts_.slots.note(slot_, waiting_);
         const bool is_open = BlockingConnection::complete();
-        parts_.seats.note(seat_, Seats::Doing::kWorking);
+        parts_.slots.note(slot_, ConnectionSlots::Activity::kWorking);
         return is_open;
     }
 
     PublicParts& parts_;
-    Seats::Seat seat_;
-    Seats::Doing waiting_ = Seats::Doing::kIdling;
+    ConnectionSlots::Slot slot_;
+    ConnectionSlots::Activity waiting_ = ConnectionSlots::Activity::kIdling;
 };
 
 // ORDER: a connection ends before its context.
@@ -118,10 +119,10 @@ class PublicLoop final : public ServerLoop {
         forget_ended();
         const std::string peer = arrival->remote.address().to_string();
         TcpSocket& socket = arrival->socket;
-        if (const auto seat =
-                parts_.seats.take(visitor_address(peer, {}, {}), socket.native_handle())) {
+        if (const auto slot =
+                parts_.slots.take(visitor_address(peer, {}, {}), socket.native_handle())) {
             PublicVisit visit{std::move(arrival), std::make_shared<PublicConnection>(
-                                                      std::move(socket), peer, parts_, *seat)};
+                                                      std::move(socket), peer, parts_, *slot)};
             visits_.push_back(std::async(
                 std::launch::async, [](PublicVisit own) { own.connection->run(); },
                 std::move(visit)));
@@ -149,7 +150,7 @@ Status serve_public(const PublicServer& server, const PublicHooks& hooks) {
     SANQUAN_TRY(hooks.on_listening(acceptor.local_endpoint().port()));
     PublicLoop loop(std::move(acceptor), parts);
     loop.run();
-    parts.seats.clear(kLastRequests);
+    parts.slots.clear(kLastRequests);
     return {};
 }
 

@@ -22,8 +22,8 @@ namespace {
 
 constexpr const char* kFolderStateName = ".sanquan-editions.json";
 constexpr const char* kFolderLockName = ".sanquan-editions.lock";
-constexpr const char* kReplacedShelf = "replaced";
-constexpr const char* kStoppedShelf = "stopped";
+constexpr const char* kReplacedSubfolder = "replaced";
+constexpr const char* kStoppedSubfolder = "stopped";
 constexpr std::size_t kFolderStateBytesMax = 16U << 20U;
 constexpr std::size_t kNameCharactersMax = 60;
 
@@ -211,7 +211,7 @@ Status EditionFolder::save() {
 std::filesystem::path EditionFolder::file_of(const Edition& edition) const {
     const std::string name = edition_file_name(edition.record);
     for (const auto& place :
-         {path_ / name, path_ / kReplacedShelf / name, path_ / kStoppedShelf / name}) {
+         {path_ / name, path_ / kReplacedSubfolder / name, path_ / kStoppedSubfolder / name}) {
         if (is_on_disk(place)) {
             return place;
         }
@@ -221,7 +221,7 @@ std::filesystem::path EditionFolder::file_of(const Edition& edition) const {
 
 bool EditionFolder::keeps_as_stopped(const Edition& edition) const {
     return state_.have.contains(edition.number()) &&
-           file_of(edition).parent_path() == path_ / kStoppedShelf;
+           file_of(edition).parent_path() == path_ / kStoppedSubfolder;
 }
 
 Result<std::filesystem::path> EditionFolder::voucher_file(const std::string& order) const {
@@ -238,7 +238,7 @@ Result<std::vector<Edition>> EditionFolder::arrange(const std::vector<Edition>& 
     }
     std::vector<Edition> moved;
     for (const Edition& edition : line) {
-        const char* unused = edition.is_stopped() ? kStoppedShelf : kReplacedShelf;
+        const char* unused = edition.is_stopped() ? kStoppedSubfolder : kReplacedSubfolder;
         SANQUAN_TRY_ASSIGN(const bool has_moved,
                            state_.have.contains(edition.number())
                                ? move_to(edition, edition.number() == current ? "" : unused)
@@ -250,9 +250,9 @@ Result<std::vector<Edition>> EditionFolder::arrange(const std::vector<Edition>& 
     return moved;
 }
 
-Result<bool> EditionFolder::move_to(const Edition& edition, const char* shelf) {
+Result<bool> EditionFolder::move_to(const Edition& edition, const char* subfolder) {
     const std::string from = file_of(edition).string();
-    const std::string wanted = (path_ / shelf / edition_file_name(edition.record)).string();
+    const std::string wanted = (path_ / subfolder / edition_file_name(edition.record)).string();
     if (from == wanted || !is_on_disk(from)) {
         return false;
     }
@@ -260,7 +260,7 @@ Result<bool> EditionFolder::move_to(const Edition& edition, const char* shelf) {
     for (std::size_t copy = 1; is_on_disk(to); ++copy) {
         to = fmt::format("{0}.{1}", wanted, copy);
     }
-    SANQUAN_TRY(make_plain_folder(path_ / shelf));
+    SANQUAN_TRY(make_plain_folder(path_ / subfolder));
     std::error_code error;
     if (is_on_disk(from + ".salt")) {
         std::filesystem::rename(from + ".salt", to + ".salt", error);

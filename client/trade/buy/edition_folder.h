@@ -69,7 +69,7 @@ class EditionFolder {
   private:
     Status load(const Buyer& buyer);
     [[nodiscard]] std::string state_text() const;
-    Result<bool> move_to(const Edition& edition, const char* shelf);
+    Result<bool> move_to(const Edition& edition, const char* subfolder);
 
     std::filesystem::path path_;
     std::string asset_;

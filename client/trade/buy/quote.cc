@@ -34,10 +34,10 @@ Status take_edition_on_sale(Buyer& buyer, const OrderOptions& options, Offer& of
 Result<Code> try_order(Buyer& buyer, const wire::PlaceOrder& order) {
     boost::json::object operation;
     operation["place_order"] = to_json(order);
-    boost::json::object trial;
-    trial["sender"] = buyer.id();
-    trial["operations"].emplace_array().emplace_back(std::move(operation));
-    const auto answer = api::DryRun::read(buyer.ledger.post("/v1/transactions:dry-run", trial));
+    boost::json::object dry_run;
+    dry_run["sender"] = buyer.id();
+    dry_run["operations"].emplace_array().emplace_back(std::move(operation));
+    const auto answer = api::DryRun::read(buyer.ledger.post("/v1/transactions:dry-run", dry_run));
     if (!answer) {
         return info(answer.error().code).group == CodeGroup::kOperating
                    ? tl::unexpected(answer.error())

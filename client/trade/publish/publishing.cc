@@ -72,9 +72,9 @@ std::uint64_t edition_in_fact(const api::Receipt& receipt, const char* name) {
     return 0;
 }
 
-Code last_code_of(const api::DryRun& trial) {
-    const auto results = trial.receipt().results();
-    return find_code(results.empty() ? trial.receipt().code() : results.back().code())
+Code last_code_of(const api::DryRun& dry_run) {
+    const auto results = dry_run.receipt().results();
+    return find_code(results.empty() ? dry_run.receipt().code() : results.back().code())
         .value_or(Code::kBadAnswer);
 }
 
@@ -260,7 +260,7 @@ class PublishRun {
         return is_constant ? date_in_name(name) : date;
     }
 
-    // Without a trial, only equal dates show before the signature that a period is filled.
+    // Without a dry run, only equal dates show before the signature that a period is filled.
     void note_equal_date() {
         const auto calendar = result_.series.calendar();
         if (request_.replaces != 0 ||
@@ -615,16 +615,16 @@ class PublishRun {
         result_.older_than = edition_in_fact(receipt, "older_than");
     }
 
-    // A job that is refused every hour would fill the regulator's journal. A trial takes neither cosigners nor a delivery key.
+    // A job that is refused every hour would fill the regulator's journal. A dry run takes neither cosigners nor a delivery key.
     Status try_out(const wire::Operation& operation) {
         if (is_server_ || !request_.also.empty()) {
             note_equal_date();
             return {};
         }
-        SANQUAN_TRY_ASSIGN(auto answer, load_trial({operation}));
+        SANQUAN_TRY_ASSIGN(auto answer, load_dry_run({operation}));
         // A requirement may ask for the inspection that is about to be signed.
         if (inspection_ && last_code_of(answer) != Code::kOk) {
-            SANQUAN_TRY_ASSIGN(const auto inspected, load_trial({*inspection_, operation}));
+            SANQUAN_TRY_ASSIGN(const auto inspected, load_dry_run({*inspection_, operation}));
             if (last_code_of(inspected) != last_code_of(answer)) {
                 answer = inspected;
             }
@@ -634,13 +634,13 @@ class PublishRun {
         return code == Code::kOk ? Status() : take_answer(answer, answer.receipt(), code);
     }
 
-    Result<api::DryRun> load_trial(const std::vector<wire::Operation>& operations) {
-        boost::json::object trial{{"sender", ledger_.member().id}};
-        boost::json::array& list = trial["operations"].emplace_array();
+    Result<api::DryRun> load_dry_run(const std::vector<wire::Operation>& operations) {
+        boost::json::object dry_run{{"sender", ledger_.member().id}};
+        boost::json::array& list = dry_run["operations"].emplace_array();
         for (const wire::Operation& operation : operations) {
             list.emplace_back(to_json(operation));
         }
-        return api::DryRun::read(ledger_.post("/v1/transactions:dry-run", trial));
+        return api::DryRun::read(ledger_.post("/v1/transactions:dry-run", dry_run));
     }
 
     // It has a transaction of its own, so its refusal cannot stop the edition, whose receipt scripts read.

@@ -58,9 +58,9 @@ struct Publication {
     std::uint64_t same_period_as = 0;
     std::uint64_t older_than = 0;
     Code refusal = Code::kOk;
-    boost::json::object answer = {};  // of the transaction or its trial, for printing
+    boost::json::object answer = {};  // of the transaction or its dry run, for printing
     api::Receipt receipt = {};
-    std::string transaction = {};            // its id; empty after a trial
+    std::string transaction = {};            // its id; empty after a dry run
     std::optional<EditionCheck> check = {};  // a repeat has none
     bool is_inspection_signed = false;
 };

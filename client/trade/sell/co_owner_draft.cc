@@ -5,7 +5,7 @@
 #include <string>
 #include <utility>
 
-#include "client/support/quota_trial.h"
+#include "client/support/quota_dry_run.h"
 #include "client/trade/sell/sale_records.h"
 #include "ledger/crypto/digest.h"
 
@@ -43,14 +43,14 @@ bool asks_for(const api::DraftRecord& draft, const wire::Operation& wanted) {
 
 Status add_price_setters(Ledger& ledger, const SellingParty& party, const Sale& sale,
                          SaleMoves& moves) {
-    Trial trial;
+    DryRun dry_run;
     if (!party.has_rules_6 || sale.way.dues.empty() || moves.operations.empty() ||
         !chief_move(moves.operations).create_listing().plan().subscription() ||
-        !trial.add(chief_move(moves.operations))) {
+        !dry_run.add(chief_move(moves.operations))) {
         return {};
     }
     SANQUAN_TRY_ASSIGN(const auto answer,
-                       api::DryRun::read(ledger.post(kDryRunTarget, trial.request(party.id))));
+                       api::DryRun::read(ledger.post(kDryRunTarget, dry_run.request(party.id))));
     for (const auto& result : answer.receipt().results()) {
         for (const auto& needed : result.would_pass()) {
             if (result.code() == text(Code::kBelowLeastPrice) && needed.name() == "signature_of") {

@@ -95,7 +95,7 @@ bool outlasts_grant(const Sale& sale) {
 // The owners fix the minimum price and their share in the grant.
 bool changes_operators_grant(const Sale& sale) {
     const SaleTerms& terms = sale.terms;
-    if (const auto& least = sale.least_call_price;
+    if (const auto& least = sale.minimum_call_price;
         least && sale.options.call_price.is_stated &&
         (undercuts(terms.calls, *least) || undercuts(*least, terms.calls))) {
         return true;
@@ -112,7 +112,7 @@ bool changes_operators_listing(const Session& session, Sale sale) {
     sale.options.extend.clear();
     sale.options.updates.clear();
     sale.options.price.clear();
-    if (sale.least_call_price) {
+    if (sale.minimum_call_price) {
         sale.options.call_price.clear();
     }
     return !sale.way.grant.empty() && sale.way.unsellable.empty() &&

@@ -22,7 +22,7 @@ namespace sanquan::trade {
 namespace {
 
 Status require_price_and_term(const Session& session, const Sale& sale, const SaleMoves& moves) {
-    const bool lacks_least_price = std::ranges::any_of(moves.operations, [](const auto& move) {
+    const bool lacks_minimum_price = std::ranges::any_of(moves.operations, [](const auto& move) {
         return move.grant_right().has_price_min() &&
                move.grant_right().price_min().currency().empty();
     });
@@ -30,7 +30,7 @@ Status require_price_and_term(const Session& session, const Sale& sale, const Sa
         sale.options.price.is_set || sale.options.call_price.is_set || sale.options.trial.is_set;
     // An owner that extends its operator's grant does not list.
     const bool only_extends = sale.granted && sale.options.extend.is_stated;
-    if (!lacks_least_price &&
+    if (!lacks_minimum_price &&
         (sale.listed || only_extends || (has_price && sale.terms.term_ms != 0))) {
         return {};
     }

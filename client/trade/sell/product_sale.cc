@@ -123,7 +123,7 @@ void inherit_declarations(Sale& sale) {
         std::string(sector_of(comma_list(sale.options.from.text).front())));
 }
 
-Status require_sources_least_prices(Session& session, const Sale& sale) {
+Status require_sources_minimum_prices(Session& session, const Sale& sale) {
     const wire::Money& price = sale.terms.price;
     for (const ProductSource& source : sale.sources) {
         if ((!sale.options.price.is_set && !sale.is_api()) || !source.terms ||
@@ -185,7 +185,7 @@ Status read_product_sources(Session& session, Ledger& ledger, const SellingParty
         SANQUAN_TRY(add_source_tree(ledger, code, grant, sale));
     }
     inherit_declarations(sale);
-    return require_sources_least_prices(session, sale);
+    return require_sources_minimum_prices(session, sale);
 }
 
 Status read_product_preview(const Session& session, Ledger& ledger, const std::string& intent,

@@ -248,9 +248,9 @@ struct Sale {
     ListingChoice chosen = {};
     std::optional<wire::CreateListing> listed = {};
     std::optional<wire::SetVat> listed_vat = {};
-    std::optional<wire::RevenueTermsRecord> granted = {};  // of a grant that binds other parties
-    std::optional<wire::CallOffer> least_call_price = {};  // of that grant
-    bool is_public = false;                                // visitors see its listing
+    std::optional<wire::RevenueTermsRecord> granted = {};    // of a grant that binds other parties
+    std::optional<wire::CallOffer> minimum_call_price = {};  // of that grant
+    bool is_public = false;                                  // visitors see its listing
     std::set<std::string> consenting = {};  // the owners who have consented to the sample
     SealedOffer sealed = {};
     std::string same_content_as = {};

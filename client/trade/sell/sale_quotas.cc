@@ -4,7 +4,7 @@
 #include <utility>
 
 #include "client/support/answer.h"
-#include "client/support/quota_trial.h"
+#include "client/support/quota_dry_run.h"
 #include "client/trade/sell/co_owner_draft.h"
 #include "ledger/base/amount.h"
 
@@ -13,17 +13,17 @@ namespace {
 
 // Whether it has held back a sale.
 bool try_turns(const SellingParty& party, Ledger& ledger, std::span<const SaleTurn> turns) {
-    Trial trial;
+    DryRun dry_run;
     std::vector<std::size_t> turn_of_operation;
     bool has_room = true;
     for (std::size_t at = 0; at < turns.size() && has_room; ++at) {
         for (const wire::Operation& operation : turns[at].moves.operations) {
-            has_room = trial.add(operation);
-            turn_of_operation.resize(trial.size(), at);
+            has_room = dry_run.add(operation);
+            turn_of_operation.resize(dry_run.size(), at);
         }
     }
-    // A trial that the node declines must not prevent the sales; the first real refusal then holds back the rest.
-    const auto answer = api::DryRun::read(ledger.post(kDryRunTarget, trial.request(party.id)))
+    // A dry run that the node declines must not prevent the sales; the first real refusal then holds back the rest.
+    const auto answer = api::DryRun::read(ledger.post(kDryRunTarget, dry_run.request(party.id)))
                             .value_or(api::DryRun());
     const auto results = answer.receipt().results();
     for (std::size_t at = 0; at < std::min(results.size(), turn_of_operation.size()); ++at) {
@@ -90,7 +90,7 @@ Status foresee_quotas(const Session& session, const SellingParty& party, Ledger&
             turns.push_back({&sale, std::move(moves)});
         }
     }
-    // Places run out long before the day's records do, so the turns that need one must get into the trial.
+    // Places run out long before the day's records do, so the turns that need one must get into the dry run.
     std::ranges::stable_partition(turns, [](const SaleTurn& turn) {
         return turn.moves.steps.front() == "register" || turn.moves.steps.front() == "draft";
     });

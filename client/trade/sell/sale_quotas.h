@@ -1,6 +1,6 @@
 // Holds back the sales that would pass one of the seller's quotas, because every refusal stays in the journal.
 //
-// A trial on the node finds them, so the rules about roles and expired places are not repeated here.
+// A dry run on the node finds them, so the rules about roles and expired places are not repeated here.
 #pragma once
 
 #include <optional>
@@ -24,7 +24,7 @@ bool hold_back_turns(Code refusal, std::span<const SaleTurn> turns);
 Status foresee_quotas(const Session& session, const SellingParty& party, Ledger& ledger,
                       std::vector<Sale>& sales);
 
-// A trial has no cosigners, and a registration takes the sender's place whoever the owners are.
+// A dry run has no cosigners, and a registration takes the sender's place whoever the owners are.
 void make_sole_owner(const SellingParty& party, wire::RegisterAsset& registration);
 
 }  // namespace sanquan::trade

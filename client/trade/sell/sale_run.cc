@@ -33,10 +33,10 @@ namespace {
 constexpr std::chrono::milliseconds kSalePauseMin{200};
 constexpr std::chrono::seconds kSalePauseMax{10};
 
-// BOUND: the registrations that one trial can judge.
+// BOUND: the registrations that one dry run can judge.
 constexpr std::size_t kSalesRetriedMax = 256;
 
-// BOUND: each search for an original costs the node a trial, so a larger run searches only for salted files.
+// BOUND: each search for an original costs the node a dry run, so a larger run searches only for salted files.
 constexpr std::size_t kSalesComparedMax = 16;
 
 bool needs_no_waiting(const Sale& sale) {
@@ -229,7 +229,7 @@ class SaleRun {
         return advanced;
     }
 
-    // One trial finds out how many of the sales that a quota has held back fit now.
+    // One dry run finds out how many of the sales that a quota has held back fit now.
     Status retry_held_sales() {
         std::size_t count = 0;
         for (Sale& sale : sales_) {

@@ -12,7 +12,7 @@
 #include "client/support/answer.h"
 #include "client/support/patience.h"
 #include "client/support/progress.h"
-#include "client/support/quota_trial.h"
+#include "client/support/quota_dry_run.h"
 #include "client/support/visible.h"
 #include "client/support/wait_notice.h"
 #include "client/trade/sell/api/api_sale.h"
@@ -121,7 +121,7 @@ void note_signed(const std::string& step, const std::string& subject, Sale& sale
 
 }  // namespace
 
-// One trial judges hundreds of registrations. Any result but a plain one is left to find_asset, and the quotas to foresee_quotas.
+// One dry run judges hundreds of registrations. Any result but a plain one is left to find_asset, and the quotas to foresee_quotas.
 void Selling::find_new_files(const std::vector<Sale*>& sales) {
     new_files_.clear();
     std::vector<const Sale*> unknown;
@@ -129,18 +129,18 @@ void Selling::find_new_files(const std::vector<Sale*>& sales) {
         return sale->file.asset.empty() && sale->sources.empty();
     });
     for (std::span left(unknown); left.size() > 1;) {
-        Trial trial;
+        DryRun dry_run;
         for (const Sale* sale : left) {
             wire::Operation operation;
             *operation.mutable_register_asset() = sale->registration;
-            if (!trial.add(operation)) {
+            if (!dry_run.add(operation)) {
                 break;
             }
         }
         const auto answer =
-            api::DryRun::read(ledger_.post(kDryRunTarget, trial.request(party_.id)));
+            api::DryRun::read(ledger_.post(kDryRunTarget, dry_run.request(party_.id)));
         const auto results = answer.value_or(api::DryRun()).receipt().results();
-        if (results.empty() || results.size() > trial.size()) {
+        if (results.empty() || results.size() > dry_run.size()) {
             return;
         }
         for (std::size_t at = 0; at < results.size(); ++at) {
@@ -150,11 +150,11 @@ void Selling::find_new_files(const std::vector<Sale*>& sales) {
                 new_files_.insert(left[at]);
             }
         }
-        left = left.subspan(trial.size());
+        left = left.subspan(dry_run.size());
     }
 }
 
-// The ledger registers a catalogue's identifier once, so a trial registration finds the asset without any local state.
+// The ledger registers a catalogue's identifier once, so a dry run of the registration finds the asset without any local state.
 Status Selling::find_asset(Sale& sale) {
     if (new_files_.erase(&sale) > 0) {
         return {};
@@ -164,8 +164,8 @@ Status Selling::find_asset(Sale& sale) {
     for (const wire::Operation& operation : moves.operations) {
         operations.emplace_back(to_json(operation));
     }
-    const json::object trial{{"sender", party_.id}, {"operations", std::move(operations)}};
-    SANQUAN_TRY_ASSIGN(const auto answer, api::DryRun::read(ledger_.post(kDryRunTarget, trial)));
+    const json::object dry_run{{"sender", party_.id}, {"operations", std::move(operations)}};
+    SANQUAN_TRY_ASSIGN(const auto answer, api::DryRun::read(ledger_.post(kDryRunTarget, dry_run)));
     for (const auto& result : answer.receipt().results()) {
         const Code code = result_code(result);
         if (code == Code::kDuplicateDataset) {
@@ -242,7 +242,7 @@ Status Selling::read_grants(Sale& sale) {
         SANQUAN_TRY_ASSIGN(const auto record, load_record_json(ledger_, "revenue/" + grant));
         SANQUAN_TRY(record.empty() ? Status() : from_json(record, sale.granted.emplace()));
     }
-    return read_least_call_price(ledger_, party_, sale);
+    return read_minimum_call_price(ledger_, party_, sale);
 }
 
 // What the seller must know before a change. It is read once, before the first signature.

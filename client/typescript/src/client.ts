@@ -210,7 +210,7 @@ export class Client implements LedgerClient {
     for await (const page of this.pages<Tables>("/v1/journal", query)) yield* page.tables[0].rows;
   }
 
-  /** A report of docs/reference/journal.md, such as "market-day". */
+  /** A report of docs/reference/reports.md, such as "market-day". */
   report(name: string, query?: Query): Promise<Tables> {
     return this.get(`/v1/reports/${name}`, query);
   }

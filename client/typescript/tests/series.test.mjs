@@ -19,7 +19,7 @@ const evidence = "ab".repeat(32);
 const beside = (name) => join(dirname(profile), name);
 const to = beside("followed/");
 const numbers = (held) => held.map(({ edition }) => edition.number);
-const files = (shelf = "") => readdirSync(join(to, shelf)).filter((name) => name.startsWith("0"));
+const files = (subfolder = "") => readdirSync(join(to, subfolder)).filter((name) => name.startsWith("0"));
 
 function cli(as, ...words) {
   const answers = sanquan(["--profile", profile, ...words, "--as", as]);

@@ -18,7 +18,7 @@ Found<std::vector<Portion>> portions_after_sale(const std::string& code, const C
     const std::string& largest =
         std::ranges::max_element(asset.owners(), {}, &wire::OwnershipShare::basis_points)
             ->organisation();
-    const Dues dues = dues_of(view, context, asset, stakes_in(view, code, ""),
+    const Dues dues = dues_of(view, context, asset, royalty_sources_of(view, code, ""),
                               asset.owners_size() == 1 ? largest : "");
     if (const Verdict verdict = require_payable(dues); verdict.refused()) {
         return {{}, verdict};
@@ -49,8 +49,8 @@ Found<std::vector<Portion>> revenue_portions_before_4(const wire::AgreedLicence&
         check_fair_split(view, context, terms, licence.seller(), terms.price()).passed()) {
         return {portions_in(terms.split(), licence.seller()), kPass};
     }
-    const auto stakes = stakes_in(view, terms.asset(), terms.grant());
-    const Dues dues = dues_of(view, context, *stakes.front().record, stakes, licence.seller());
+    const auto sources = royalty_sources_of(view, terms.asset(), terms.grant());
+    const Dues dues = dues_of(view, context, *sources.front().record, sources, licence.seller());
     if (const Verdict verdict = require_payable(dues); verdict.refused()) {
         return {{}, verdict};
     }

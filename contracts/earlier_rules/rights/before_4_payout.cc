@@ -22,27 +22,27 @@ std::string payee_for(const Payout& payout, const std::string& seller) {
 }
 
 std::map<std::string, Dues> dues_by_seller(const Payout& payout, const wire::AssetRecord& asset,
-                                           std::vector<Stake> stakes, const Context& context,
-                                           const ReadView& view) {
+                                           std::vector<RoyaltySource> sources,
+                                           const Context& context, const ReadView& view) {
     // If the owners charge their own fee for a use, they get a royalty on a reseller's fee only
     // when their grant states one.
     const bool owners_sell = payout.sellers.contains("");
-    std::erase_if(stakes, [&](const Stake& stake) {
-        return owners_sell && !stake.is_source && !(stake.terms && stake.terms->stated());
+    std::erase_if(sources, [&](const RoyaltySource& source) {
+        return owners_sell && !source.is_input && !(source.terms && source.terms->stated());
     });
     std::map<std::string, Dues> by_seller;
     if (payout.sellers.size() > (owners_sell ? 1U : 0U)) {
-        const Dues dues = dues_of(view, context, asset, stakes, "");
+        const Dues dues = dues_of(view, context, asset, sources, "");
         for (const std::string& seller : payout.sellers) {
             by_seller[seller] = dues;
             by_seller[seller].erase(seller);
         }
     }
     if (owners_sell || !payout.former.empty()) {
-        std::erase_if(stakes, [](const Stake& stake) { return !stake.is_source; });
+        std::erase_if(sources, [](const RoyaltySource& source) { return !source.is_input; });
         const std::string sole_owner =
             asset.owners_size() == 1 ? asset.owners(0).organisation() : "";
-        const Dues dues = dues_of(view, context, asset, stakes, sole_owner);
+        const Dues dues = dues_of(view, context, asset, sources, sole_owner);
         for (const std::string& seller : payout.sellers) {
             if (payee_for(payout, seller).empty()) {
                 by_seller[seller] = dues;
@@ -138,13 +138,13 @@ void pay_with_pooled_share(const Payout& payout, const Context& context, Overlay
     }
 }
 
-Verdict check_payout_before_4(const Payout& payout, const std::vector<Stake>& stakes,
+Verdict check_payout_before_4(const Payout& payout, const std::vector<RoyaltySource>& sources,
                               const Context& context, const ReadView& view) {
     // A licence from before the upgrade keeps its price, however small.
-    const bool has_terms =
-        std::ranges::any_of(stakes, [](const Stake& stake) { return stake.terms != nullptr; });
+    const bool has_terms = std::ranges::any_of(
+        sources, [](const RoyaltySource& source) { return source.terms != nullptr; });
     const wire::AssetRecord asset = load_asset(view, payout.asset);
-    for (const auto& [seller, dues] : dues_by_seller(payout, asset, stakes, context, view)) {
+    for (const auto& [seller, dues] : dues_by_seller(payout, asset, sources, context, view)) {
         if (dues.size() > limits::kOwnersMax) {  // BOUND: balances that one payment writes
             return refuse(Code::kNoOwnerShare, {fact("other_owners", dues.size())},
                           {fact("at_most", limits::kOwnersMax)});
@@ -163,7 +163,7 @@ PayoutParts payout_parts_before_4(const Payout& payout, const Context& context,
     const wire::AssetRecord asset = load_asset(view, payout.asset);
     PayoutParts paid;
     for (const auto& [seller, dues] : dues_by_seller(
-             payout, asset, stakes_in(view, payout.asset, payout.grant), context, view)) {
+             payout, asset, royalty_sources_of(view, payout.asset, payout.grant), context, view)) {
         add_parts(paid, amount_of(payout.price),
                   portions_of(view, context, dues, payee_for(payout, seller)));
     }

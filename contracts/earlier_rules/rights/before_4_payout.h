@@ -19,7 +19,7 @@ Verdict check_other_owners(const std::string& code, const std::set<std::string>&
 void pay_with_pooled_share(const Payout& payout, const Context& context, Overlay& overlay);
 
 // Versions 2 and 3.
-Verdict check_payout_before_4(const Payout& payout, const std::vector<Stake>& stakes,
+Verdict check_payout_before_4(const Payout& payout, const std::vector<RoyaltySource>& sources,
                               const Context& context, const ReadView& view);
 
 PayoutParts payout_parts_before_4(const Payout& payout, const Context& context,

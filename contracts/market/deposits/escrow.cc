@@ -144,12 +144,12 @@ TimeMs after_last_claims(const ReadView& view, const Context& context,
     return TimeMs{ended.value + std::min(wait, kUntilDecided - ended.value)};
 }
 
-DepositFate fate_of_complaint(const ReadView& view, const Context& context,
-                              const wire::OrderRecord& order) {
+DepositOutcome fate_of_complaint(const ReadView& view, const Context& context,
+                                 const wire::OrderRecord& order) {
     const auto ruling = pending_ruling(view, context, order);
-    DepositFate fate =
-        ruling ? DepositFate{ruling->refund_basis_points, ruling->final_after()}
-               : DepositFate{kBasisPointsWhole, decision_deadline(view, context, order)};
+    DepositOutcome fate =
+        ruling ? DepositOutcome{ruling->refund_basis_points, ruling->final_after()}
+               : DepositOutcome{kBasisPointsWhole, decision_deadline(view, context, order)};
     if (fate.refund_basis_points != 0) {
         fate.after = std::max(fate.after, disputed_claims_end(view, context, order));
     }
@@ -158,16 +158,17 @@ DepositFate fate_of_complaint(const ReadView& view, const Context& context,
 
 // A licence that was given up regains no time, so its deposit does not wait for a stop that may never end.
 // A stop that began only afterwards took nothing from the buyer.
-DepositFate fate_of_given_up(const ReadView& view, const Context& context,
-                             const wire::OrderRecord& order, const wire::DepositRecord& deposit) {
+DepositOutcome fate_of_given_up(const ReadView& view, const Context& context,
+                                const wire::OrderRecord& order,
+                                const wire::DepositRecord& deposit) {
     const auto licence = licence_of_deposit(view, order);
     const TimeMs ends{std::max(licence->valid_until_ms(), licence->revoked_ms())};
     const bool was_refused =
         obtainable_before(view, context, order).value <= licence->revoked_ms() ||
         serving_licence(view, order) != order.usage_grant();
     return was_refused || !has_served(view, order, deposit)
-               ? DepositFate{kBasisPointsWhole, after_last_claims(view, context, order, ends)}
-               : DepositFate{0, reach_working_day(view, context, ends)};
+               ? DepositOutcome{kBasisPointsWhole, after_last_claims(view, context, order, ends)}
+               : DepositOutcome{0, reach_working_day(view, context, ends)};
 }
 
 // The buyer asked for its money, so the record names it as the one who gave the licence up.
@@ -443,8 +444,8 @@ std::uint64_t late_downloads_end(const ReadView& view, const Context& context,
     return context.time.value < end ? end : 0;
 }
 
-DepositFate deposit_fate(const ReadView& view, const Context& context,
-                         const wire::OrderRecord& order) {
+DepositOutcome deposit_fate(const ReadView& view, const Context& context,
+                            const wire::OrderRecord& order) {
     const TimeMs ends = deposit_term_end(view, context, order);
     const TimeMs lost = licence_lost_at(view, context, order);
     const bool may_return =
@@ -475,8 +476,8 @@ DepositFate deposit_fate(const ReadView& view, const Context& context,
         return fate_of_given_up(view, context, order, *deposit);
     }
     return !has_served(view, order, *deposit)
-               ? DepositFate{kBasisPointsWhole, after_last_claims(view, context, order, ends)}
-               : DepositFate{0, deposit_complaints_end(view, context, order)};
+               ? DepositOutcome{kBasisPointsWhole, after_last_claims(view, context, order, ends)}
+               : DepositOutcome{0, deposit_complaints_end(view, context, order)};
 }
 
 TimeMs disputed_claims_end(const ReadView& view, const Context& context,

@@ -87,14 +87,14 @@ TimeMs licence_lost_at(const ReadView& view, const Context& context,
                        const wire::OrderRecord& order);
 
 // What SettleDeposit will do with the rest, unless somebody acts first.
-struct DepositFate {
+struct DepositOutcome {
     std::uint32_t refund_basis_points = 0;  // missed_price goes back even when this is 0
     TimeMs after;                           // kUntilDecided when the deposit waits for a decision
 };
 
 // The order has an open or disputed deposit, here and below.
-DepositFate deposit_fate(const ReadView& view, const Context& context,
-                         const wire::OrderRecord& order);
+DepositOutcome deposit_fate(const ReadView& view, const Context& context,
+                            const wire::OrderRecord& order);
 
 // Until when the seller can claim the calls that it answered before the complaint.
 TimeMs disputed_claims_end(const ReadView& view, const Context& context,

@@ -17,7 +17,7 @@ Verdict SettleDepositContract::check(const Preflighted<Operation>& stage, const 
     const Context& context = stage.context;
     const auto [order, verdict] = find_order(view, stage.operation.order());
     SANQUAN_TRY_PASS(verdict);
-    if (!has_stake_in(view, order, context.sender) &&
+    if (!has_interest_in(view, order, context.sender) &&
         !hosts_order(view, context, context.sender, order)) {
         SANQUAN_TRY_PASS(require_arbiter(view, context, order));
     }
@@ -31,7 +31,7 @@ Verdict SettleDepositContract::check(const Preflighted<Operation>& stage, const 
 
 Outcome SettleDepositContract::apply(const Checked<Operation>& stage, Overlay& overlay) {
     const auto order = peek_order(overlay, stage.operation.order()).record;
-    const DepositFate fate = deposit_fate(overlay, stage.context, *order);
+    const DepositOutcome fate = deposit_fate(overlay, stage.context, *order);
     return stage.context.time > fate.after
                ? settle_deposit(overlay, stage.context, *order, fate.refund_basis_points)
                : release_months(overlay, stage.context, *order);

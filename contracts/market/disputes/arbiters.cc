@@ -38,7 +38,7 @@ bool is_known_only_to(const ReadView& view, const Context& context, const std::s
 }  // namespace
 
 Verdict may_refer(const ReadView& view, const Context& context, const wire::OrderRecord& order) {
-    if (!has_stake_in(view, order, context.sender)) {
+    if (!has_interest_in(view, order, context.sender)) {
         return refuse(Code::kNotTheBuyer, {fact("sender", context.sender)},
                       {fact("signers", "buyer, seller, owner")});
     }

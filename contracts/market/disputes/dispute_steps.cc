@@ -59,7 +59,7 @@ bool is_side(const Hearing& hearing) {
 // A refund comes out of every part of the price, so the owners are heard too.
 Verdict require_standing(const ReadView& view, const Context& context,
                          const wire::OrderRecord& order) {
-    return has_stake_in(view, order, context.sender)
+    return has_interest_in(view, order, context.sender)
                ? kPass
                : refuse(Code::kStatementSigner, {fact("sender", context.sender)},
                         {fact("signers", "buyer, seller, owner")});

@@ -23,7 +23,7 @@
 #include "contracts/rights/asset_records.h"
 #include "contracts/rights/asset_rules.h"
 #include "contracts/rights/grants/offers.h"
-#include "contracts/rights/revenue/least_call_price.h"
+#include "contracts/rights/revenue/minimum_call_price.h"
 #include "contracts/rights/revenue/price_setters.h"
 #include "contracts/rights/revenue/revenue_terms.h"
 #include "contracts/rights/sources.h"
@@ -126,8 +126,9 @@ Verdict check_payees(const ReadView& view, const Context& context,
 Verdict check_owners_allow_exchange(const ReadView& view, const Context& context,
                                     const wire::CreateListing& listing) {
     if (listing.mode() == wire::EXCHANGE_MODE) {
-        for (const Stake& stake : stakes_in(view, listing.asset(), listing.grant())) {
-            SANQUAN_TRY_PASS(require_owner_signatures(view, context, *stake.record));
+        for (const RoyaltySource& source :
+             royalty_sources_of(view, listing.asset(), listing.grant())) {
+            SANQUAN_TRY_PASS(require_owner_signatures(view, context, *source.record));
         }
     }
     return kPass;
@@ -231,7 +232,7 @@ Verdict CreateListingContract::check(const Preflighted<Operation>& stage, const 
         wire::ListingRecord listing;
         *listing.mutable_terms() = operation;
         SANQUAN_TRY_PASS(
-            require_least_call_price(view, listing, operation.calls(), operation.price()));
+            require_minimum_call_price(view, listing, operation.calls(), operation.price()));
     }
     if (operation.has_calls() || operation.sealed_only()) {
         SANQUAN_TRY_PASS(require_no_host(view, context.sender));

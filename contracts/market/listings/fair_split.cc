@@ -19,10 +19,10 @@ namespace {
 // The written split must show the seller what it will get. So the ledger corrects only rounding, by
 // one basis point for each royalty source, and refuses a larger gap.
 Verdict require_minorities_paid(const Shares& written, const wire::Split& fair,
-                                std::size_t stakes) {
+                                std::size_t sources) {
     for (const wire::SplitShare& share : fair.shares()) {
         const std::uint64_t points = owner_points(written, share.organisation());
-        if (share.part() == wire::OWNER && points + stakes < share.basis_points()) {
+        if (share.part() == wire::OWNER && points + sources < share.basis_points()) {
             return refuse(Code::kOwnerShareTooLow,
                           {fact("owner", share.organisation()), fact("basis_points", points)},
                           {fact("at_least", share.basis_points())});
@@ -63,19 +63,19 @@ Verdict check_fair_split(const ReadView& view, const Context& context,
     if (!context.has(Change::kOwnShares)) {
         return kPass;
     }
-    const auto stakes = stakes_in(view, listing.asset(), listing.grant());
-    SANQUAN_TRY_PASS(require_least_price(stakes, price));
+    const auto sources = royalty_sources_of(view, listing.asset(), listing.grant());
+    SANQUAN_TRY_PASS(require_minimum_price(sources, price));
     const Shares& shares = listing.split();
     if (shares.empty()) {
         return kPass;
     }
-    const Dues dues = dues_of(view, context, *stakes.front().record, stakes, seller);
+    const Dues dues = dues_of(view, context, *sources.front().record, sources, seller);
     SANQUAN_TRY_PASS(require_payable(dues));
-    SANQUAN_TRY_PASS(require_dues_met(shares, dues, stakes, seller));
-    if (std::ranges::any_of(stakes, has_minority)) {
+    SANQUAN_TRY_PASS(require_dues_met(shares, dues, sources, seller));
+    if (std::ranges::any_of(sources, has_minority)) {
         const Earning earning{listing.asset(), listing.grant(), seller, shares};
-        SANQUAN_TRY_PASS(require_minorities_paid(shares, split_of(view, context, earning, stakes),
-                                                 stakes.size()));
+        SANQUAN_TRY_PASS(require_minorities_paid(shares, split_of(view, context, earning, sources),
+                                                 sources.size()));
     }
     return require_every_owner_paid(amount_of(price), portions_in(shares, seller));
 }

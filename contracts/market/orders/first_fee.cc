@@ -44,7 +44,7 @@ Verdict check_first_fee(const ReadView& view, const Context& context,
     const wire::CreateListing& terms = listing.terms();
     return order.has_price() && takes_only_fees(context, terms)
                ? check_earning(view, context, earning_of_fee(listing),
-                               stakes_in(view, terms.asset(), terms.grant()),
+                               royalty_sources_of(view, terms.asset(), terms.grant()),
                                amount_of(order.price()))
                : kPass;
 }

@@ -49,7 +49,7 @@ Bytes state_of_pledges(const ReadView& view, const Context& context, const std::
         return or_blank(peek<tables::GrantSource>(view, asset));
     };
     Bytes state = std::to_string(record_of(code)->pledged_until_ms());
-    for (const Stake& source : stakes_in(view, code, "")) {
+    for (const RoyaltySource& source : royalty_sources_of(view, code, "")) {
         const bool is_revoked = std::ranges::any_of(
             source_chain(view, source.grant),
             [&](const GrantLink& link) { return signers.contains(link.record->revoked_by()); });

@@ -77,11 +77,11 @@ Found<std::vector<Portion>> portions_of_transfer(const wire::TransferShares& tra
                                                  const Context& context, const ReadView& view) {
     Dues dues;
     if (!transfer.asset().empty()) {
-        const auto sources = stakes_in(view, transfer.asset(), "");
+        const auto sources = royalty_sources_of(view, transfer.asset(), "");
         dues =
             dues_of(view, context, load_asset(view, transfer.asset()), sources, transfer.seller());
         for (const Verdict& verdict :
-             {require_least_price(sources, transfer.price()), require_payable(dues)}) {
+             {require_minimum_price(sources, transfer.price()), require_payable(dues)}) {
             if (verdict.refused()) {
                 return {{}, verdict};
             }

@@ -11,7 +11,7 @@
 #include "contracts/rights/asset_rules.h"
 #include "ledger/model/content_keys.h"
 
-namespace sanquan::contracts::content_door {
+namespace sanquan::contracts::content_postcondition {
 namespace {
 
 // Data of unknown class has the duties of public data.
@@ -27,9 +27,9 @@ std::string or_first(const std::string& twin, const Twins& twins) {
     return twin.empty() ? twins.first : twin;
 }
 
-void inherit_class(Passage& passage, const std::string& code, const wire::ContentHolder& earlier,
+void inherit_class(WriteSet& writes, const std::string& code, const wire::ContentHolder& earlier,
                    ByteView digest) {
-    Overlay& overlay = passage.overlay;
+    Overlay& overlay = writes.overlay;
     const Twins theirs = twins_of(overlay, earlier.asset());
     const wire::SourceClass inherited =
         duties_class(load_asset(overlay, or_first(theirs.record.class_of(), theirs)));
@@ -38,12 +38,12 @@ void inherit_class(Passage& passage, const std::string& code, const wire::Conten
     Twins twins = twins_of(overlay, code);
     if (is_stricter(inherited, own)) {
         asset.set_source_class(inherited);
-        passage.outcome.facts.push_back(fact("source_class", wire::SourceClass_Name(inherited)));
+        writes.outcome.facts.push_back(fact("source_class", wire::SourceClass_Name(inherited)));
     }
     if (inherited == wire::PERSONAL_DATA) {
         // A desensitised batch says nothing about the rest of a feed.
         asset.set_desensitised((asset.content() == digest || asset.desensitised()) &&
-                               is_desensitised(passage.before(), earlier, digest));
+                               is_desensitised(writes.before(), earlier, digest));
     }
     store(overlay, keys::asset(code), asset);
 
@@ -67,55 +67,55 @@ bool is_desensitised(const ReadView& view, const wire::ContentHolder& holder, By
     return asset.content() == digest ? asset.desensitised() : holder.desensitised();
 }
 
-void inherit_duties(Passage& passage, const std::string& code, const wire::ContentHolder& earlier,
+void inherit_duties(WriteSet& writes, const std::string& code, const wire::ContentHolder& earlier,
                     ByteView digest) {
-    inherit_class(passage, code, earlier, digest);
-    note_public_data(passage.before(), passage.overlay, passage.context, code);
-    Overlay& overlay = passage.overlay;
+    inherit_class(writes, code, earlier, digest);
+    note_public_data(writes.before(), writes.overlay, writes.context, code);
+    Overlay& overlay = writes.overlay;
     const Twins theirs = twins_of(overlay, earlier.asset());
     const auto channel =
         peek<tables::Channel>(overlay, or_first(theirs.record.channel_of(), theirs));
     if (exists<tables::Channel>(overlay, code)) {
-        note_channel(passage, code);
+        note_channel(writes, code);
     } else if (channel) {
         store(overlay, keys::channel(code), *channel);
         // Otherwise the twin would stay open after the owners had withdrawn the data.
         if (const auto way =
-                passage.context.has(Change::kProvision)
+                writes.context.has(Change::kProvision)
                     ? approved_way(overlay, or_first(theirs.record.channel_of(), theirs))
                     : std::nullopt) {
             note_channel_basis(overlay, code, way);
         }
-        passage.outcome.facts.push_back(fact("channel", wire::Channel_Name(channel->channel())));
+        writes.outcome.facts.push_back(fact("channel", wire::Channel_Name(channel->channel())));
     }
 }
 
-void note_source_class(Passage& passage, const Written<wire::AssetRecord>& asset) {
+void note_source_class(WriteSet& writes, const Written<wire::AssetRecord>& asset) {
     const wire::SourceClass was = asset.before->source_class();
     const wire::SourceClass is = asset.after->source_class();
-    if (was == is || !binds_twins(passage.overlay, asset.id)) {
+    if (was == is || !binds_twins(writes.overlay, asset.id)) {
         return;
     }
     // Owners may class their data as personal by themselves, which must not lift the fee ceiling.
     const bool leaves_public = was == wire::PUBLIC_DATA && is == wire::PERSONAL_DATA;
-    if (!leaves_public && !exists<tables::ContentTies>(passage.overlay, asset.id)) {
+    if (!leaves_public && !exists<tables::ContentTies>(writes.overlay, asset.id)) {
         return;
     }
-    Twins twins = twins_of(passage.overlay, asset.id);
+    Twins twins = twins_of(writes.overlay, asset.id);
     if (leaves_public || is != wire::PERSONAL_DATA) {
         twins.record.set_public_data(is != wire::ENTERPRISE_DATA);
     }
     if (!twins.record.lead().empty()) {
         twins.record.set_class_of(std::string(asset.id));
     }
-    store_twins(passage.overlay, twins);
+    store_twins(writes.overlay, twins);
 }
 
-void note_channel(Passage& passage, const std::string& code) {
-    Twins twins = twins_of(passage.overlay, code);
-    if (!twins.record.lead().empty() && binds_twins(passage.overlay, code)) {
+void note_channel(WriteSet& writes, const std::string& code) {
+    Twins twins = twins_of(writes.overlay, code);
+    if (!twins.record.lead().empty() && binds_twins(writes.overlay, code)) {
         twins.record.set_channel_of(code);
-        store_twins(passage.overlay, twins);
+        store_twins(writes.overlay, twins);
     }
 }
 
@@ -142,4 +142,4 @@ Verdict require_duties_of_twins(const ReadView& view, const std::string& code,
     return kPass;
 }
 
-}  // namespace sanquan::contracts::content_door
+}  // namespace sanquan::contracts::content_postcondition

@@ -8,7 +8,7 @@
 #include "contracts/rights/asset_rules.h"
 #include "contracts/rights/grants/grant_chain.h"
 
-namespace sanquan::contracts::content_door {
+namespace sanquan::contracts::content_postcondition {
 namespace {
 
 // An asset that an appeal can bring back brings its rights back too.
@@ -89,4 +89,4 @@ Verdict require_no_clash(const ReadView& view, const Context& context, const std
                                              : kPass;
 }
 
-}  // namespace sanquan::contracts::content_door
+}  // namespace sanquan::contracts::content_postcondition

@@ -9,7 +9,7 @@
 #include "contracts/rights/asset_rules.h"
 #include "contracts/rights/editions/earlier_content.h"
 
-namespace sanquan::contracts::content_door {
+namespace sanquan::contracts::content_postcondition {
 namespace {
 
 struct GivenRight {
@@ -19,28 +19,28 @@ struct GivenRight {
     bool leaves_owners = true;
 };
 
-Verdict check_giving(Passage& passage, const GivenRight& giving, const wire::AssetRecord& asset) {
-    const ReadView& view = passage.overlay;
-    const Context& context = passage.context;
+Verdict check_giving(WriteSet& writes, const GivenRight& giving, const wire::AssetRecord& asset) {
+    const ReadView& view = writes.overlay;
+    const Context& context = writes.context;
     const std::string& code = giving.code;
     if (!context.has(Change::kGateDecidesGiving)) {
-        SANQUAN_TRY_PASS(check_giving_before_4(passage, code, asset, giving.leaves_owners));
+        SANQUAN_TRY_PASS(check_giving_before_4(writes, code, asset, giving.leaves_owners));
     }
     const auto ties = peek<tables::ContentTies>(view, code);
     if (!ties) {
         return kPass;
     }
     SANQUAN_TRY_PASS(require_no_clash(view, context, code, giving.right, giving.exclusive));
-    return ties->released() ? kPass : note_licensed(passage, code);
+    return ties->released() ? kPass : note_licensed(writes, code);
 }
 
 // Duties that a twin takes on later stop new offers and orders, but no delivery that was paid for.
-Verdict check_new_giving(Passage& passage, const GivenRight& giving,
+Verdict check_new_giving(WriteSet& writes, const GivenRight& giving,
                          const wire::AssetRecord& asset) {
-    SANQUAN_TRY_PASS(check_giving(passage, giving, asset));
-    const auto ties = peek<tables::ContentTies>(passage.overlay, giving.code);
+    SANQUAN_TRY_PASS(check_giving(writes, giving, asset));
+    const auto ties = peek<tables::ContentTies>(writes.overlay, giving.code);
     return !ties || ties->released() ? kPass
-                                     : require_duties_of_twins(passage.overlay, giving.code, asset);
+                                     : require_duties_of_twins(writes.overlay, giving.code, asset);
 }
 
 // A batch that is another asset's content is bound by that asset's exclusive rights and stops.
@@ -57,10 +57,10 @@ Verdict check_shared_part(const ReadView& view, const Context& context, const st
     return require_no_trade_stop(own_trade_stops(view, context, other, {}));
 }
 
-Verdict check_delivered_content(const Passage& passage, const wire::OrderRecord& order,
+Verdict check_delivered_content(const WriteSet& writes, const wire::OrderRecord& order,
                                 const wire::AssetRecord& asset) {
-    const ReadView& view = passage.overlay;
-    const Context& context = passage.context;
+    const ReadView& view = writes.overlay;
+    const Context& context = writes.context;
     const std::string& code = order.asset();
     const Bytes& digest = order.delivered();
     if (digest != asset.content()) {
@@ -85,31 +85,31 @@ Verdict check_delivered_content(const Passage& passage, const wire::OrderRecord&
 
 }  // namespace
 
-Verdict guard_grant(Passage& passage, const Written<wire::GrantRecord>& written) {
+Verdict guard_grant(WriteSet& writes, const Written<wire::GrantRecord>& written) {
     // The licence of an order was judged when it was delivered.
     if (written.before || !written.after || !written.after->order().empty()) {
         return kPass;
     }
     const wire::GrantRecord& grant = *written.after;
-    const wire::AssetRecord asset = load_asset(passage.overlay, grant.asset());
-    SANQUAN_TRY_PASS(tie_old_twin(passage, grant.asset(), asset));
+    const wire::AssetRecord asset = load_asset(writes.overlay, grant.asset());
+    SANQUAN_TRY_PASS(tie_old_twin(writes, grant.asset(), asset));
     return check_new_giving(
-        passage,
+        writes,
         {grant.asset(), grant.right(), grant.exclusive(), share_of(asset, grant.holder()) == 0},
         asset);
 }
 
-Verdict guard_listing(Passage& passage, const Written<wire::ListingRecord>& written) {
+Verdict guard_listing(WriteSet& writes, const Written<wire::ListingRecord>& written) {
     if (written.before || !written.after) {
         return kPass;
     }
     const wire::CreateListing& terms = written.after->terms();
-    const wire::AssetRecord asset = load_asset(passage.overlay, terms.asset());
-    SANQUAN_TRY_PASS(tie_old_twin(passage, terms.asset(), asset));
-    return check_new_giving(passage, {terms.asset(), wire::USAGE, terms.exclusive()}, asset);
+    const wire::AssetRecord asset = load_asset(writes.overlay, terms.asset());
+    SANQUAN_TRY_PASS(tie_old_twin(writes, terms.asset(), asset));
+    return check_new_giving(writes, {terms.asset(), wire::USAGE, terms.exclusive()}, asset);
 }
 
-Verdict guard_ordered_content(Passage& passage, const Written<wire::OrderRecord>& written) {
+Verdict guard_ordered_content(WriteSet& writes, const Written<wire::OrderRecord>& written) {
     if (!written.after) {
         return kPass;
     }
@@ -119,20 +119,20 @@ Verdict guard_ordered_content(Passage& passage, const Written<wire::OrderRecord>
     if (written.before && !delivers) {
         return kPass;
     }
-    const ReadView& view = passage.overlay;
+    const ReadView& view = writes.overlay;
     const auto asset = peek_existing<tables::Asset>(view, order.asset());
     if (!written.before) {
-        SANQUAN_TRY_PASS(tie_old_twin(passage, order.asset(), *asset));
-        track_order(passage.overlay, order, *asset);
+        SANQUAN_TRY_PASS(tie_old_twin(writes, order.asset(), *asset));
+        track_order(writes.overlay, order, *asset);
     }
     if (asset->derived() || exists<tables::ContentTies>(view, order.asset())) {
         const auto listing = peek<tables::Listing>(view, order.listing());
         const GivenRight giving{order.asset(), wire::USAGE,
                                 listing && listing->terms().exclusive()};
-        SANQUAN_TRY_PASS(written.before ? check_giving(passage, giving, *asset)
-                                        : check_new_giving(passage, giving, *asset));
+        SANQUAN_TRY_PASS(written.before ? check_giving(writes, giving, *asset)
+                                        : check_new_giving(writes, giving, *asset));
     }
-    return delivers ? check_delivered_content(passage, order, *asset) : kPass;
+    return delivers ? check_delivered_content(writes, order, *asset) : kPass;
 }
 
-}  // namespace sanquan::contracts::content_door
+}  // namespace sanquan::contracts::content_postcondition

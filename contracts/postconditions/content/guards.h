@@ -9,41 +9,41 @@
 #include <string>
 #include <string_view>
 
-#include "contracts/postconditions/passage.h"
+#include "contracts/postconditions/write_set.h"
 #include "contracts/rights/content/content_claims.h"
 #include "ledger/codec/state_market.pb.h"
 #include "ledger/codec/state_policy.pb.h"
 
-namespace sanquan::contracts::content_door {
+namespace sanquan::contracts::content_postcondition {
 
 // BOUND: of the holders of a digest, the licensed twins of an asset, and the copies that its owners consented to.
 inline constexpr int kTiedAssetsMax = 8;
 
 // taking.cc: a certified asset takes on content.
 void store_holders(Overlay& overlay, ByteView digest, const ContentHolders& holders);
-Verdict guard_content(Passage& passage, const Written<wire::AssetRecord>& asset);
-Verdict guard_batch(Passage& passage, const Written<wire::CollectionRecord>& collection);
+Verdict guard_content(WriteSet& writes, const Written<wire::AssetRecord>& asset);
+Verdict guard_batch(WriteSet& writes, const Written<wire::CollectionRecord>& collection);
 
 // twins.cc: the same owners have the same content twice.
 void store_twins(Overlay& overlay, const Twins& twins);
 // Whether what happens to the asset binds its twins. A former owner must not reach the asset that it sold.
 bool binds_twins(const ReadView& view, std::string_view code);
-Verdict join_twins(Passage& passage, const std::string& code, const std::string& earlier);
+Verdict join_twins(WriteSet& writes, const std::string& code, const std::string& earlier);
 // Lists the asset among the twins that a sale must look at: kCopiesFull.
-Verdict note_licensed(Passage& passage, const std::string& code);
-Verdict guard_owners(Passage& passage, const Written<wire::AssetRecord>& asset);
+Verdict note_licensed(WriteSet& writes, const std::string& code);
+Verdict guard_owners(WriteSet& writes, const Written<wire::AssetRecord>& asset);
 
 // old_twins.cc: twins that were certified under earlier rules, and that no record ties.
 // Ties the asset to its twin, or refuses if that twin was sold. `asset` has the owners from before the operation.
-Verdict tie_old_twin(Passage& passage, const std::string& code, const wire::AssetRecord& asset);
-Verdict guard_old_sale(Passage& passage, const Written<wire::AssetRecord>& asset);
+Verdict tie_old_twin(WriteSet& writes, const std::string& code, const wire::AssetRecord& asset);
+Verdict guard_old_sale(WriteSet& writes, const Written<wire::AssetRecord>& asset);
 
 // duties.cc: the source class and the channel follow the content.
 bool is_desensitised(const ReadView& view, const wire::ContentHolder& holder, ByteView digest);
-void inherit_duties(Passage& passage, const std::string& code, const wire::ContentHolder& earlier,
+void inherit_duties(WriteSet& writes, const std::string& code, const wire::ContentHolder& earlier,
                     ByteView digest);
-void note_source_class(Passage& passage, const Written<wire::AssetRecord>& asset);
-void note_channel(Passage& passage, const std::string& code);
+void note_source_class(WriteSet& writes, const Written<wire::AssetRecord>& asset);
+void note_channel(WriteSet& writes, const std::string& code);
 Verdict require_duties_of_twins(const ReadView& view, const std::string& code,
                                 const wire::AssetRecord& asset);
 
@@ -56,27 +56,27 @@ Verdict require_no_clash(const ReadView& view, const Context& context, const std
                          wire::Right right, bool exclusive);
 
 // giving.cc: somebody gets a right in the content.
-Verdict guard_grant(Passage& passage, const Written<wire::GrantRecord>& grant);
-Verdict guard_listing(Passage& passage, const Written<wire::ListingRecord>& listing);
-Verdict guard_ordered_content(Passage& passage, const Written<wire::OrderRecord>& order);
+Verdict guard_grant(WriteSet& writes, const Written<wire::GrantRecord>& grant);
+Verdict guard_listing(WriteSet& writes, const Written<wire::ListingRecord>& listing);
+Verdict guard_ordered_content(WriteSet& writes, const Written<wire::OrderRecord>& order);
 
 // before_4_content.cc: the title and the consent, which the gate now asks for.
-Verdict check_giving_before_4(const Passage& passage, const std::string& code,
+Verdict check_giving_before_4(const WriteSet& writes, const std::string& code,
                               const wire::AssetRecord& asset, bool leaves_owners);
 
 // permits.cc: consent to a copy, and the decision on one.
 // Marks the asset as revised when another asset gets its content, so that a buyer who signed
 // earlier is no longer bound.
 void note_burden(Overlay& overlay, const Context& context, const std::string& code);
-Verdict guard_copy_consent(Passage& passage, const wire::StatementRecord& consent);
-Verdict guard_copy_decision(Passage& passage, const wire::StatementRecord& decision);
+Verdict guard_copy_consent(WriteSet& writes, const wire::StatementRecord& consent);
+Verdict guard_copy_decision(WriteSet& writes, const wire::StatementRecord& decision);
 
 // withdrawals.cc: a withdrawal of consent also stops the same content in twins and copies.
-Verdict guard_withdrawal(Passage& passage, const Written<wire::StatementRecord>& withdrawal);
+Verdict guard_withdrawal(WriteSet& writes, const Written<wire::StatementRecord>& withdrawal);
 // Counts any withdrawals that were not counted yet, and returns the total for the asset and its
 // twins. Only later withdrawals stop content that the asset takes on now.
-std::uint64_t settle_withdrawals(Passage& passage, const std::string& code);
-Verdict guard_deletion(Passage& passage, const wire::StatementRecord& certificate);
-Verdict guard_derivation(Passage& passage, const Written<wire::DerivationRecord>& derivation);
+std::uint64_t settle_withdrawals(WriteSet& writes, const std::string& code);
+Verdict guard_deletion(WriteSet& writes, const wire::StatementRecord& certificate);
+Verdict guard_derivation(WriteSet& writes, const Written<wire::DerivationRecord>& derivation);
 
-}  // namespace sanquan::contracts::content_door
+}  // namespace sanquan::contracts::content_postcondition

@@ -12,10 +12,10 @@
 #include "contracts/rights/asset_records.h"
 #include "ledger/codec/state_party.pb.h"
 
-namespace sanquan::contracts::content_door {
+namespace sanquan::contracts::content_postcondition {
 namespace {
 
-bool began_without_doors(const ReadView& view) {
+bool began_without_postconditions(const ReadView& view) {
     const auto rules = peek<tables::Parameter>(view, kRulesParameter);
     return rules && (rules->versions(0).activation_height() > 0 ||
                      !has(static_cast<RulesVersion>(rules->versions(0).value()),
@@ -23,10 +23,10 @@ bool began_without_doors(const ReadView& view) {
 }
 
 // A ledger that began under version 3 looks up no digest.
-bool may_have_old_twins(const Passage& passage, const wire::AssetRecord& asset) {
+bool may_have_old_twins(const WriteSet& writes, const wire::AssetRecord& asset) {
     return !asset.content().empty() &&
-           passage.once_a_block(&RuleBook::DoorSettings::began_without_doors,
-                                [&] { return began_without_doors(passage.before()); });
+           writes.once_a_block(&RuleBook::PostconditionSettings::began_without_postconditions,
+                               [&] { return began_without_postconditions(writes.before()); });
 }
 
 bool is_kept_by_sellers(const ReadView& view, const wire::AssetRecord& asset) {
@@ -51,38 +51,37 @@ void note_first_sellers(Overlay& overlay, const std::string& code, const wire::A
 
 }  // namespace
 
-Verdict tie_old_twin(Passage& passage, const std::string& code, const wire::AssetRecord& asset) {
-    const ReadView& view = passage.before();
-    if (!may_have_old_twins(passage, asset) || load_ties(view, code).released()) {
+Verdict tie_old_twin(WriteSet& writes, const std::string& code, const wire::AssetRecord& asset) {
+    const ReadView& view = writes.before();
+    if (!may_have_old_twins(writes, asset) || load_ties(view, code).released()) {
         return kPass;
     }
-    const ContentClaim claim = claim_to(view, passage.context, code, asset, asset.content());
+    const ContentClaim claim = claim_to(view, writes.context, code, asset, asset.content());
     if (claim.lacks_title() && is_kept_by_sellers(view, asset)) {
         return refuse_copy(code, claim.earlier, asset.content());
     }
     // An earlier step of the same operation may have tied it.
-    if (claim.title != wire::COPY_TWIN || !load_ties(passage.overlay, code).first_twin().empty()) {
+    if (claim.title != wire::COPY_TWIN || !load_ties(writes.overlay, code).first_twin().empty()) {
         return kPass;
     }
-    SANQUAN_TRY_PASS(join_twins(passage, code, claim.earlier));
-    if (!passage.context.has(Change::kGateDecidesGiving) || passage.operation.has_grant_right()) {
+    SANQUAN_TRY_PASS(join_twins(writes, code, claim.earlier));
+    if (!writes.context.has(Change::kGateDecidesGiving) || writes.operation.has_grant_right()) {
         return kPass;
     }
     // The market has asked the gate before this tie was known. A direct grant passes it afterwards.
-    SANQUAN_TRY_PASS(
-        require_not_withdrawn(passage.overlay, passage.context, code, asset.content()));
+    SANQUAN_TRY_PASS(require_not_withdrawn(writes.overlay, writes.context, code, asset.content()));
     return require_no_trade_stop(
-        inherited_trade_stops(passage.overlay, passage.context, code, asset));
+        inherited_trade_stops(writes.overlay, writes.context, code, asset));
 }
 
-Verdict guard_old_sale(Passage& passage, const Written<wire::AssetRecord>& asset) {
-    const ReadView& view = passage.before();
+Verdict guard_old_sale(WriteSet& writes, const Written<wire::AssetRecord>& asset) {
+    const ReadView& view = writes.before();
     const wire::AssetRecord& was = *asset.before;
-    if (!may_have_old_twins(passage, was)) {
+    if (!may_have_old_twins(writes, was)) {
         return kPass;
     }
     const std::string code(asset.id);
-    const ContentClaim claim = claim_to(view, passage.context, code, was, was.content());
+    const ContentClaim claim = claim_to(view, writes.context, code, was, was.content());
     if (claim.lacks_title()) {
         const wire::AssetRecord lead = load_asset(view, lead_of(view, claim.earlier));
         if (have_same_owners(lead, *asset.after)) {
@@ -93,9 +92,9 @@ Verdict guard_old_sale(Passage& passage, const Written<wire::AssetRecord>& asset
             return refuse_copy(code, claim.earlier, was.content());
         }
     }
-    SANQUAN_TRY_PASS(tie_old_twin(passage, code, was));
-    note_first_sellers(passage.overlay, code, was);
+    SANQUAN_TRY_PASS(tie_old_twin(writes, code, was));
+    note_first_sellers(writes.overlay, code, was);
     return kPass;
 }
 
-}  // namespace sanquan::contracts::content_door
+}  // namespace sanquan::contracts::content_postcondition

@@ -16,7 +16,7 @@
 #include "contracts/rights/revision.h"
 #include "ledger/model/content_keys.h"
 
-namespace sanquan::contracts::content_door {
+namespace sanquan::contracts::content_postcondition {
 namespace {
 
 struct CopyCase {
@@ -81,14 +81,14 @@ Verdict may_consent(const ReadView& view, const Context& context, const std::str
     return kPass;
 }
 
-Verdict list_copy(Passage& passage, const std::string& lead, const std::string& code) {
-    Overlay& overlay = passage.overlay;
+Verdict list_copy(WriteSet& writes, const std::string& lead, const std::string& code) {
+    Overlay& overlay = writes.overlay;
     Twins twins = twins_of(overlay, lead);
     auto& copies = *twins.record.mutable_copies();
     const auto leaves = [&](const std::string& copy) {
         const wire::AssetRecord asset = load_asset(overlay, copy);
         return copy == code ||
-               (has_ended(asset.status()) && passage.context.time.value >= asset.appeal_ends_ms());
+               (has_ended(asset.status()) && writes.context.time.value >= asset.appeal_ends_ms());
     };
     copies.erase(std::remove_if(copies.begin(), copies.end(), leaves), copies.end());
     if (copies.size() >= kTiedAssetsMax) {
@@ -97,13 +97,13 @@ Verdict list_copy(Passage& passage, const std::string& lead, const std::string& 
     }
     twins.record.add_copies(code);
     store_twins(overlay, twins);
-    note_burden(overlay, passage.context, lead);
+    note_burden(overlay, writes.context, lead);
     for (const std::string& twin : twins.record.licensed()) {
         if (twin != lead) {
-            note_burden(overlay, passage.context, twin);
+            note_burden(overlay, writes.context, twin);
         }
     }
-    passage.outcome.facts.push_back(fact("copy_of", lead));
+    writes.outcome.facts.push_back(fact("copy_of", lead));
     return kPass;
 }
 
@@ -125,10 +125,10 @@ std::set<std::string> overruled_owners(const ReadView& view, const Context& cont
 }
 
 // The decision counts as the dismissal of each owner's objection, so the usual appeal applies and no sale outruns it.
-void open_appeals(Passage& passage, const std::set<std::string>& owners,
+void open_appeals(WriteSet& writes, const std::set<std::string>& owners,
                   const wire::StatementRecord& decision) {
-    Overlay& overlay = passage.overlay;
-    const Context& context = passage.context;
+    Overlay& overlay = writes.overlay;
+    const Context& context = writes.context;
     const TimeMs ends = add_periods(overlay, context.chain.profile, context.time,
                                     parameter(overlay, context, Parameter::kAssetAppealPeriods));
     wire::ObjectionRecord dismissed;
@@ -155,7 +155,7 @@ void open_appeals(Passage& passage, const std::set<std::string>& owners,
     }
     dismissals.set_appeal_ends_ms(std::max(dismissals.appeal_ends_ms(), ends.value));
     store(overlay, key, dismissals);
-    passage.outcome.facts.push_back(fact("appeal_before", ends));
+    writes.outcome.facts.push_back(fact("appeal_before", ends));
 }
 
 }  // namespace
@@ -170,9 +170,9 @@ void note_burden(Overlay& overlay, const Context& context, const std::string& co
     }
 }
 
-Verdict guard_copy_consent(Passage& passage, const wire::StatementRecord& consent) {
-    const ReadView& view = passage.overlay;
-    const Context& context = passage.context;
+Verdict guard_copy_consent(WriteSet& writes, const wire::StatementRecord& consent) {
+    const ReadView& view = writes.overlay;
+    const Context& context = writes.context;
     const CopyCase copy(view, consent);
     wire::AssetRecord with_content = copy.asset;
     with_content.set_content(copy.digest);
@@ -185,8 +185,8 @@ Verdict guard_copy_consent(Passage& passage, const wire::StatementRecord& consen
         if (share_of(load_asset(view, lead), context.sender) > 0 &&
             can_pass_on(view, context, holder)) {
             SANQUAN_TRY_PASS(may_consent(view, context, lead));
-            store_permit(passage.overlay, copy, wire::COPY_CONSENTED, consent, holder.asset());
-            return list_copy(passage, lead, copy.code);
+            store_permit(writes.overlay, copy, wire::COPY_CONSENTED, consent, holder.asset());
+            return list_copy(writes, lead, copy.code);
         }
     }
     return refuse(
@@ -195,9 +195,9 @@ Verdict guard_copy_consent(Passage& passage, const wire::StatementRecord& consen
          fact("authority_decides", copy_command(kCopyDecisionForm, copy.code, copy.digest))});
 }
 
-Verdict guard_copy_decision(Passage& passage, const wire::StatementRecord& decision) {
-    const ReadView& view = passage.overlay;
-    const Context& context = passage.context;
+Verdict guard_copy_decision(WriteSet& writes, const wire::StatementRecord& decision) {
+    const ReadView& view = writes.overlay;
+    const Context& context = writes.context;
     const CopyCase copy(view, decision);
     if (!replaces_silent_office(view, context, copy.asset, TimeMs{copy.asset.notice_ends_ms()}) ||
         !copy.asset.certificate().empty()) {
@@ -210,12 +210,12 @@ Verdict guard_copy_decision(Passage& passage, const wire::StatementRecord& decis
     if (copy.earlier.empty() || (permit && !copy.rests)) {
         return copy.refuse_needless();
     }
-    passage.outcome.facts.push_back(fact("copy_of", copy.earlier.front().asset()));
+    writes.outcome.facts.push_back(fact("copy_of", copy.earlier.front().asset()));
     if (const auto owners = overruled_owners(view, context, copy); !owners.empty()) {
-        open_appeals(passage, owners, decision);
+        open_appeals(writes, owners, decision);
     }
-    store_permit(passage.overlay, copy, wire::COPY_DECIDED, decision, "");
+    store_permit(writes.overlay, copy, wire::COPY_DECIDED, decision, "");
     return kPass;
 }
 
-}  // namespace sanquan::contracts::content_door
+}  // namespace sanquan::contracts::content_postcondition

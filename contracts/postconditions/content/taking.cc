@@ -11,7 +11,7 @@
 #include "contracts/rights/content/trivial_content.h"
 #include "ledger/model/content_keys.h"
 
-namespace sanquan::contracts::content_door {
+namespace sanquan::contracts::content_postcondition {
 namespace {
 
 ContentHolders::iterator find_holder(ContentHolders& holders, const std::string& code) {
@@ -38,17 +38,17 @@ wire::ContentHolder* add_holder(const ReadView& view, ContentHolders& holders,
 }
 
 // A buyer of the asset must learn that a part of its content is also registered as another asset.
-void note_shared_part(Passage& passage, const std::string& code, const std::string& other) {
-    wire::ContentTiesRecord ties = load_ties(passage.overlay, code);
+void note_shared_part(WriteSet& writes, const std::string& code, const std::string& other) {
+    wire::ContentTiesRecord ties = load_ties(writes.overlay, code);
     ties.set_shares_with(other);
-    store(passage.overlay, keys::content_ties(code), ties);
-    note_burden(passage.overlay, passage.context, code);
+    store(writes.overlay, keys::content_ties(code), ties);
+    note_burden(writes.overlay, writes.context, code);
 }
 
 // An exclusive right on a feed covers its batches. Only an exclusive licence covers former content.
-Verdict require_part_free(const Passage& passage, const wire::ContentHolder& earlier) {
+Verdict require_part_free(const WriteSet& writes, const wire::ContentHolder& earlier) {
     const auto is_taken = [&](wire::Right right) {
-        return has_exclusive_right(passage.overlay, passage.context, earlier.asset(), right);
+        return has_exclusive_right(writes.overlay, writes.context, earlier.asset(), right);
     };
     if (is_taken(wire::USAGE) ||
         (earlier.collected_ms() != 0 && is_taken(wire::OPERATION_MANAGEMENT))) {
@@ -58,17 +58,17 @@ Verdict require_part_free(const Passage& passage, const wire::ContentHolder& ear
     return kPass;
 }
 
-Verdict become_copy(Passage& passage, const std::string& code, const ContentClaim& claim,
+Verdict become_copy(WriteSet& writes, const std::string& code, const ContentClaim& claim,
                     const wire::ContentHolder& earlier, ByteView digest) {
-    Overlay& overlay = passage.overlay;
-    passage.outcome.facts.push_back(fact("copy_of", claim.earlier));
-    passage.outcome.facts.push_back(fact("copy_title", wire::CopyTitle_Name(claim.title)));
+    Overlay& overlay = writes.overlay;
+    writes.outcome.facts.push_back(fact("copy_of", claim.earlier));
+    writes.outcome.facts.push_back(fact("copy_title", wire::CopyTitle_Name(claim.title)));
     const bool is_part = claim.title == wire::COPY_PART;
     // One batch does not make a feed the copy of another asset.
     if (is_part && load_asset(overlay, code).content() != digest) {
-        note_shared_part(passage, code, claim.earlier);
+        note_shared_part(writes, code, claim.earlier);
     } else {
-        SANQUAN_TRY_PASS(is_part ? require_part_free(passage, earlier) : Verdict(kPass));
+        SANQUAN_TRY_PASS(is_part ? require_part_free(writes, earlier) : Verdict(kPass));
         wire::ContentTiesRecord ties = load_ties(overlay, code);
         // A consent to other content keeps its effect on exclusive licences.
         if (!is_part || ties.title() != wire::COPY_CONSENTED) {
@@ -78,13 +78,13 @@ Verdict become_copy(Passage& passage, const std::string& code, const ContentClai
         store(overlay, keys::content_ties(code), ties);
     }
     if (is_part) {
-        note_shared_part(passage, claim.earlier, code);
+        note_shared_part(writes, claim.earlier, code);
     } else if (claim.title == wire::COPY_TWIN) {
-        SANQUAN_TRY_PASS(join_twins(passage, code, claim.earlier));
+        SANQUAN_TRY_PASS(join_twins(writes, code, claim.earlier));
     }
     // A decision says that the earlier asset was no original, so nothing that its owners declared binds.
     if (claim.title != wire::COPY_DECIDED) {
-        inherit_duties(passage, code, earlier, digest);
+        inherit_duties(writes, code, earlier, digest);
     }
     return kPass;
 }
@@ -109,16 +109,16 @@ void list_copy_as_holder(const ReadView& view, ContentHolders& holders,
 }
 
 // Unless it is a batch, digest/<content> names the asset if nobody came before.
-Verdict take_content(Passage& passage, const wire::ContentHolder& holder, ByteView digest) {
+Verdict take_content(WriteSet& writes, const wire::ContentHolder& holder, ByteView digest) {
     const std::string& code = holder.asset();
     // The contract has already entered the asset under digest/<content> in place of one that ended.
-    const ReadView& before = passage.before();
+    const ReadView& before = writes.before();
     const ContentClaim claim =
-        claim_to(before, passage.context, code, load_asset(passage.overlay, code), digest);
+        claim_to(before, writes.context, code, load_asset(writes.overlay, code), digest);
     if (claim.lacks_title()) {
         return refuse_copy(code, claim.earlier, digest);
     }
-    if (is_trivial_content(passage.context, digest)) {
+    if (is_trivial_content(writes.context, digest)) {
         return kPass;
     }
     ContentHolders holders = holders_of(before, digest);
@@ -129,14 +129,14 @@ Verdict take_content(Passage& passage, const wire::ContentHolder& holder, ByteVi
     if (!claim.earlier.empty()) {
         const auto giver = find_holder(holders, claim.earlier);
         const wire::ContentHolder earlier = giver == holders.end() ? holders.front() : *giver;
-        SANQUAN_TRY_PASS(become_copy(passage, code, claim, earlier, digest));
+        SANQUAN_TRY_PASS(become_copy(writes, code, claim, earlier, digest));
         if (claim.title != wire::COPY_TWIN) {
-            list_copy_as_holder(passage.overlay, holders, holder, earlier, claim.title);
+            list_copy_as_holder(writes.overlay, holders, holder, earlier, claim.title);
         }
     } else if (holders.empty() || load_asset(before, code).certificate().empty()) {
         holders.assign(1, holder);  // its registration came before every batch
     }
-    store_holders(passage.overlay, digest, holders);
+    store_holders(writes.overlay, digest, holders);
     return kPass;
 }
 
@@ -155,16 +155,16 @@ void remember_content(Overlay& overlay, const std::string& code, const wire::Ass
 }
 
 // Going back to the raw data must not keep the mark that its desensitising earned.
-void unmark_raw_content(Passage& passage, const std::string& code, ByteView digest) {
-    const ReadView& view = passage.before();
+void unmark_raw_content(WriteSet& writes, const std::string& code, ByteView digest) {
+    const ReadView& view = writes.before();
     const auto is_own_and_raw = [&](const wire::ContentHolder& holder) {
         return lead_of(view, holder.asset()) == lead_of(view, code) &&
                !is_desensitised(view, holder, digest);
     };
     if (std::ranges::any_of(holders_of(view, digest), is_own_and_raw)) {
-        wire::AssetRecord asset = load_asset(passage.overlay, code);
+        wire::AssetRecord asset = load_asset(writes.overlay, code);
         asset.set_desensitised(false);
-        store(passage.overlay, keys::asset(code), asset);
+        store(writes.overlay, keys::asset(code), asset);
     }
 }
 
@@ -176,7 +176,7 @@ void store_holders(Overlay& overlay, ByteView digest, const ContentHolders& hold
     store(overlay, keys::content_holders(digest), record);
 }
 
-Verdict guard_content(Passage& passage, const Written<wire::AssetRecord>& asset) {
+Verdict guard_content(WriteSet& writes, const Written<wire::AssetRecord>& asset) {
     const wire::AssetRecord& was = *asset.before;
     const wire::AssetRecord& is = *asset.after;
     const bool is_first = was.certificate().empty();
@@ -187,31 +187,31 @@ Verdict guard_content(Passage& passage, const Written<wire::AssetRecord>& asset)
     const std::string code(asset.id);
     wire::ContentHolder holder;
     holder.set_asset(code);
-    holder.set_withdrawals(is_first ? 0 : settle_withdrawals(passage, code));
-    holder.set_since_ms(is.derived() ? content_since(passage.overlay, code, is) : 0);
+    holder.set_withdrawals(is_first ? 0 : settle_withdrawals(writes, code));
+    holder.set_since_ms(is.derived() ? content_since(writes.overlay, code, is) : 0);
     if (!is_first && !was.content().empty()) {
-        remember_content(passage.overlay, code, was);
+        remember_content(writes.overlay, code, was);
     }
     if (changes && was.desensitised()) {
-        unmark_raw_content(passage, code, is.content());
+        unmark_raw_content(writes, code, is.content());
     }
     if (!is_first && !changes) {
         return kPass;
     }
-    SANQUAN_TRY_PASS(take_content(passage, holder, is.content()));
-    return is_first ? kPass : note_licensed(passage, code);
+    SANQUAN_TRY_PASS(take_content(writes, holder, is.content()));
+    return is_first ? kPass : note_licensed(writes, code);
 }
 
-Verdict guard_batch(Passage& passage, const Written<wire::CollectionRecord>& collection) {
+Verdict guard_batch(WriteSet& writes, const Written<wire::CollectionRecord>& collection) {
     if (!collection.after || collection.after->contents().empty()) {
         return kPass;
     }
     wire::ContentHolder holder;
     holder.set_asset(std::string(collection.id));
-    holder.set_withdrawals(settle_withdrawals(passage, holder.asset()));
-    holder.set_collected_ms(passage.context.time.value);
-    SANQUAN_TRY_PASS(take_content(passage, holder, *collection.after->contents().rbegin()));
-    return note_licensed(passage, holder.asset());
+    holder.set_withdrawals(settle_withdrawals(writes, holder.asset()));
+    holder.set_collected_ms(writes.context.time.value);
+    SANQUAN_TRY_PASS(take_content(writes, holder, *collection.after->contents().rbegin()));
+    return note_licensed(writes, holder.asset());
 }
 
-}  // namespace sanquan::contracts::content_door
+}  // namespace sanquan::contracts::content_postcondition

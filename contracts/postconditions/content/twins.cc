@@ -12,7 +12,7 @@
 #include "ledger/model/content_keys.h"
 #include "ledger/model/stop_keys.h"
 
-namespace sanquan::contracts::content_door {
+namespace sanquan::contracts::content_postcondition {
 namespace {
 
 bool is_licensed(const ReadView& view, const Context& context, const std::string& code) {
@@ -35,12 +35,12 @@ Verdict refuse_in_use(const std::string& code, const std::string& other) {
 }
 
 // The buyer has not seen the rights on a twin, and their holders must not lose them either.
-Verdict require_nothing_kept(const Passage& passage, const Written<wire::AssetRecord>& asset,
+Verdict require_nothing_kept(const WriteSet& writes, const Written<wire::AssetRecord>& asset,
                              const wire::TwinsRecord& twins) {
-    const ReadView& view = passage.before();
+    const ReadView& view = writes.before();
     const std::string code(asset.id);
     for (const std::string& other : twins.licensed()) {
-        if (other != code && (is_licensed(view, passage.context, other) ||
+        if (other != code && (is_licensed(view, writes.context, other) ||
                               has_more_content(view, other, asset.before->content()))) {
             return refuse_in_use(code, other);
         }
@@ -70,8 +70,8 @@ bool binds_twins(const ReadView& view, std::string_view code) {
     return !load_ties(view, code).released() && !twin_rests(view, code, load_asset(view, code));
 }
 
-Verdict join_twins(Passage& passage, const std::string& code, const std::string& earlier) {
-    Overlay& overlay = passage.overlay;
+Verdict join_twins(WriteSet& writes, const std::string& code, const std::string& earlier) {
+    Overlay& overlay = writes.overlay;
     Twins twins = twins_of(overlay, earlier);
     if (twins.record.lead().empty()) {
         twins.record.set_lead(twins.first);
@@ -89,35 +89,35 @@ Verdict join_twins(Passage& passage, const std::string& code, const std::string&
     ties.set_first_twin(twins.first);
     store(overlay, keys::content_ties(code), ties);
 
-    const Context& context = passage.context;
+    const Context& context = writes.context;
     for (const wire::Right right : {wire::OPERATION_MANAGEMENT, wire::USAGE}) {
         if (has_running_right(overlay, context, code, right)) {
             SANQUAN_TRY_PASS(require_no_clash(overlay, context, code, right,
                                               has_exclusive_right(overlay, context, code, right)));
-            SANQUAN_TRY_PASS(note_licensed(passage, code));
+            SANQUAN_TRY_PASS(note_licensed(writes, code));
         }
     }
-    return exists<tables::Collection>(overlay, code) ? note_licensed(passage, code) : kPass;
+    return exists<tables::Collection>(overlay, code) ? note_licensed(writes, code) : kPass;
 }
 
-Verdict note_licensed(Passage& passage, const std::string& code) {
-    Twins twins = twins_of(passage.overlay, code);
+Verdict note_licensed(WriteSet& writes, const std::string& code) {
+    Twins twins = twins_of(writes.overlay, code);
     auto& licensed = *twins.record.mutable_licensed();
     if (twins.record.lead().empty() || std::ranges::find(licensed, code) != licensed.end()) {
         return kPass;
     }
     const auto is_idle = [&](const std::string& twin) {
-        return !is_licensed(passage.overlay, passage.context, twin) &&
-               !has_more_content(passage.overlay, twin, {});
+        return !is_licensed(writes.overlay, writes.context, twin) &&
+               !has_more_content(writes.overlay, twin, {});
     };
     // A twin's stops reach the others through this list, so it stays for the time that their licences have gained.
     // In a full list it stays only while an office's stop runs, because a seller could otherwise fill the list for good.
     const bool is_full = licensed.size() >= kTiedAssetsMax;
     const auto passes_stops_on = [&](const std::string& twin) {
-        return passage.context.has(Change::kLicencesRegainLostTime) &&
-               exists<tables::StopWatch>(passage.overlay, keys::asset(twin)) &&
+        return writes.context.has(Change::kLicencesRegainLostTime) &&
+               exists<tables::StopWatch>(writes.overlay, keys::asset(twin)) &&
                (!is_full ||
-                !trade_stops_for_strangers(passage.overlay, passage.context, twin).empty());
+                !trade_stops_for_strangers(writes.overlay, writes.context, twin).empty());
     };
     licensed.erase(std::remove_if(licensed.begin(), licensed.end(),
                                   [&](const std::string& twin) {
@@ -129,22 +129,22 @@ Verdict note_licensed(Passage& passage, const std::string& code) {
                       {fact("asset", licensed[0]), fact("at_most", std::uint64_t{kTiedAssetsMax})});
     }
     twins.record.add_licensed(code);
-    store_twins(passage.overlay, twins);
+    store_twins(writes.overlay, twins);
     return kPass;
 }
 
-Verdict guard_owners(Passage& passage, const Written<wire::AssetRecord>& asset) {
+Verdict guard_owners(WriteSet& writes, const Written<wire::AssetRecord>& asset) {
     if (have_same_owners(*asset.before, *asset.after)) {
         return kPass;
     }
-    Overlay& overlay = passage.overlay;
+    Overlay& overlay = writes.overlay;
     const wire::AssetRecord& sold = *asset.after;
-    const bool has_passed_gate = passage.context.has(Change::kGateDecidesGiving);
+    const bool has_passed_gate = writes.context.has(Change::kGateDecidesGiving);
     if (sold.derived() && !has_passed_gate) {
         SANQUAN_TRY_PASS(require_sources_not_withdrawn(
-            overlay, passage.context, std::string(asset.id), sold, sold.content()));
+            overlay, writes.context, std::string(asset.id), sold, sold.content()));
     }
-    SANQUAN_TRY_PASS(guard_old_sale(passage, asset));
+    SANQUAN_TRY_PASS(guard_old_sale(writes, asset));
     const auto ties = peek<tables::ContentTies>(overlay, asset.id);
     if (!ties) {
         return kPass;
@@ -157,23 +157,23 @@ Verdict guard_owners(Passage& passage, const Written<wire::AssetRecord>& asset) 
                    : kPass;
     }
     if (!has_passed_gate) {
-        SANQUAN_TRY_PASS(require_not_withdrawn(overlay, passage.context, code, sold.content()));
+        SANQUAN_TRY_PASS(require_not_withdrawn(overlay, writes.context, code, sold.content()));
     }
     if (ties->released()) {
         return kPass;
     }
     SANQUAN_TRY_PASS(require_duties_of_twins(overlay, code, sold));
     Twins twins = twins_of(overlay, code);
-    SANQUAN_TRY_PASS(require_nothing_kept(passage, asset, twins.record));
+    SANQUAN_TRY_PASS(require_nothing_kept(writes, asset, twins.record));
     if (!twins.record.lead().empty()) {
         // The sold asset has all duties of its twins, and their owners must not add to them later.
         twins.record.set_lead(code);
         twins.record.set_class_of(code);
         twins.record.set_channel_of(code);
         store_twins(overlay, twins);
-        passage.outcome.facts.push_back(fact("twins", "those of other owners give no more rights"));
+        writes.outcome.facts.push_back(fact("twins", "those of other owners give no more rights"));
     }
     return kPass;
 }
 
-}  // namespace sanquan::contracts::content_door
+}  // namespace sanquan::contracts::content_postcondition

@@ -14,15 +14,15 @@
 #include "contracts/rights/content/content_verdicts.h"
 #include "ledger/model/content_keys.h"
 
-namespace sanquan::contracts::content_door {
+namespace sanquan::contracts::content_postcondition {
 namespace {
 
 // BOUND: each withdrawal covers all that the earlier ones do. One that drops out is missed only if offices overrule
 // all of these.
 constexpr int kStandingWithdrawalsMax = 32;
 
-void count_withdrawal(Passage& passage, const std::string& code, const std::string& statement) {
-    Twins twins = twins_of(passage.overlay, code);
+void count_withdrawal(WriteSet& writes, const std::string& code, const std::string& statement) {
+    Twins twins = twins_of(writes.overlay, code);
     auto& standing = *twins.record.mutable_standing();
     if (standing.size() >= kStandingWithdrawalsMax) {
         standing.erase(standing.begin());
@@ -31,16 +31,16 @@ void count_withdrawal(Passage& passage, const std::string& code, const std::stri
     wire::StandingWithdrawal& added = *standing.Add();
     added.set_statement(statement);
     added.set_number(twins.record.withdrawals());
-    added.set_time_ms(passage.context.time.value);
-    store_twins(passage.overlay, twins);
+    added.set_time_ms(writes.context.time.value);
+    store_twins(writes.overlay, twins);
 }
 
 }  // namespace
 
 // Only personal data needs consent. A withdrawal ends only when an office overrules it.
-Verdict guard_withdrawal(Passage& passage, const Written<wire::StatementRecord>& withdrawal) {
-    Overlay& overlay = passage.overlay;
-    const Context& context = passage.context;
+Verdict guard_withdrawal(WriteSet& writes, const Written<wire::StatementRecord>& withdrawal) {
+    Overlay& overlay = writes.overlay;
+    const Context& context = writes.context;
     const wire::StatementRecord& statement = *withdrawal.after;
     const std::string& code = statement.asset();
     Twins twins = twins_of(overlay, code);
@@ -62,24 +62,24 @@ Verdict guard_withdrawal(Passage& passage, const Written<wire::StatementRecord>&
                        deciders_fact(is_made_by_office(overlay, context, statement))});
     }
     if (twins.record.withdrawals() == 0) {
-        settle_withdrawals(passage, code);
+        settle_withdrawals(writes, code);
     } else if (withdrawal_stands(overlay, statement) && binds_twins(overlay, code)) {
-        count_withdrawal(passage, code, statement.id());
+        count_withdrawal(writes, code, statement.id());
     }
     return kPass;
 }
 
-std::uint64_t settle_withdrawals(Passage& passage, const std::string& code) {
-    if (twins_of(passage.overlay, code).record.withdrawals() == 0) {
-        for (const auto& mark : uncounted_withdrawals(passage.overlay, passage.context, code)) {
-            count_withdrawal(passage, code, mark.id());
+std::uint64_t settle_withdrawals(WriteSet& writes, const std::string& code) {
+    if (twins_of(writes.overlay, code).record.withdrawals() == 0) {
+        for (const auto& mark : uncounted_withdrawals(writes.overlay, writes.context, code)) {
+            count_withdrawal(writes, code, mark.id());
         }
     }
-    return twins_of(passage.overlay, code).record.withdrawals();
+    return twins_of(writes.overlay, code).record.withdrawals();
 }
 
-Verdict guard_deletion(Passage& passage, const wire::StatementRecord& certificate) {
-    const ReadView& view = passage.before();
+Verdict guard_deletion(WriteSet& writes, const wire::StatementRecord& certificate) {
+    const ReadView& view = writes.before();
     const std::string& code = certificate.asset();
     const wire::AssetRecord asset = load_asset(view, code);
     const auto withdrawal = find_statement(view, certificate.terms().answers());
@@ -90,27 +90,27 @@ Verdict guard_deletion(Passage& passage, const wire::StatementRecord& certificat
     }
     const bool is_counted = twins_of(view, code).record.withdrawals() > 0;
     if (content_since(view, code, asset) < withdrawal->made_ms() ||
-        (is_counted && !withdrawal_of(view, passage.context, code, asset.content()).empty())) {
+        (is_counted && !withdrawal_of(view, writes.context, code, asset.content()).empty())) {
         return refuse_withdrawn(view, code, withdrawal->id());
     }
     return kPass;
 }
 
-Verdict guard_derivation(Passage& passage, const Written<wire::DerivationRecord>& derivation) {
+Verdict guard_derivation(WriteSet& writes, const Written<wire::DerivationRecord>& derivation) {
     if (derivation.before || !derivation.after) {
         return kPass;
     }
-    const ReadView& view = passage.overlay;
+    const ReadView& view = writes.overlay;
     for (const wire::AggregationInput& input : derivation.after->inputs()) {
         const wire::AssetRecord source = load_asset(view, input.asset());
         SANQUAN_TRY_PASS(
-            require_not_withdrawn(view, passage.context, input.asset(), source.content()));
+            require_not_withdrawn(view, writes.context, input.asset(), source.content()));
         if (source.derived()) {
-            SANQUAN_TRY_PASS(require_sources_not_withdrawn(view, passage.context, input.asset(),
+            SANQUAN_TRY_PASS(require_sources_not_withdrawn(view, writes.context, input.asset(),
                                                            source, source.content()));
         }
     }
     return kPass;
 }
 
-}  // namespace sanquan::contracts::content_door
+}  // namespace sanquan::contracts::content_postcondition

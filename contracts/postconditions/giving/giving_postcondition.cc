@@ -13,8 +13,8 @@
 #include "contracts/odrl/odrl.h"
 #include "contracts/policy/api_routes.h"
 #include "contracts/policy/withdrawn_content.h"
-#include "contracts/postconditions/doors.h"
 #include "contracts/postconditions/giving/provision_guard.h"
+#include "contracts/postconditions/postconditions.h"
 #include "contracts/rights/asset_records.h"
 #include "contracts/rights/asset_rules.h"
 #include "contracts/rights/content/content_claims.h"
@@ -26,7 +26,7 @@
 #include "ledger/model/delivery_keys.h"
 
 namespace sanquan::contracts {
-namespace giving_door {
+namespace giving_postcondition {
 namespace {
 
 Way way_of_grant(const ReadView& view, const Written<wire::GrantRecord>& written) {
@@ -41,13 +41,13 @@ Way way_of_grant(const ReadView& view, const Written<wire::GrantRecord>& written
 }
 
 // The licence of an order passed the gate when it was delivered. Refusing it now would trap the price.
-Verdict guard_grant(Passage& passage, const Written<wire::GrantRecord>& written) {
+Verdict guard_grant(WriteSet& writes, const Written<wire::GrantRecord>& written) {
     if (written.before || !written.after || !written.after->order().empty()) {
         return kPass;
     }
     const wire::GrantRecord& grant = *written.after;
-    return may_give(passage.overlay, passage.context,
-                    {.way = way_of_grant(passage.overlay, written),
+    return may_give(writes.overlay, writes.context,
+                    {.way = way_of_grant(writes.overlay, written),
                      .asset = grant.asset(),
                      .seller = grant.grantor(),
                      .party = grant.holder(),
@@ -56,41 +56,41 @@ Verdict guard_grant(Passage& passage, const Written<wire::GrantRecord>& written)
 }
 
 // Counts also move at the grants above a licence, for a delivery, and for calls whose meter has passed the gate.
-Verdict guard_use(Passage& passage, const Written<wire::UsageRecord>& usage) {
-    const wire::RecordUse& use = passage.operation.record_use();
+Verdict guard_use(WriteSet& writes, const Written<wire::UsageRecord>& usage) {
+    const wire::RecordUse& use = writes.operation.record_use();
     if (usage.id != use.grant()) {
         return kPass;
     }
-    const auto& chain = passage.used_chain(use.grant());
+    const auto& chain = writes.used_chain(use.grant());
     Taking taking{.kind = Taking::Kind::kUse, .purpose = use.purpose()};
     if (use.has_paid() && chain.front().record->right() == wire::USAGE) {
-        taking.price = per_payee(use, chain, passage.context).paid();
+        taking.price = per_payee(use, chain, writes.context).paid();
     } else if (use.action() != wire::USE) {
         return kPass;  // an operator's work may be the remedy for a stop
     }
-    SANQUAN_TRY_PASS(may_take(passage.overlay, passage.context, chain, taking));
+    SANQUAN_TRY_PASS(may_take(writes.overlay, writes.context, chain, taking));
     // ORDER: after the gate, whose refusal names the stop more exactly.
-    return only_awaits_its_file(passage.overlay, passage.context, use.grant())
+    return only_awaits_its_file(writes.overlay, writes.context, use.grant())
                ? refuse(Code::kEditionStopped)
                : kPass;
 }
 
-Verdict guard_meter(Passage& passage, const Written<wire::MeterRecord>& meter) {
+Verdict guard_meter(WriteSet& writes, const Written<wire::MeterRecord>& meter) {
     if (meter.before) {
         return kPass;
     }
-    const wire::RecordUse calls = use_of(passage.overlay, *meter.after);
-    return may_take(passage.overlay, passage.context, passage.used_chain(calls.grant()),
+    const wire::RecordUse calls = use_of(writes.overlay, *meter.after);
+    return may_take(writes.overlay, writes.context, writes.used_chain(calls.grant()),
                     {.kind = Taking::Kind::kCall,
                      .price = calls.has_paid() ? std::optional(calls.paid()) : std::nullopt,
                      .purpose = calls.purpose()});
 }
 
 // Content that the product has had before keeps its age.
-void note_product_content(Passage& passage, const std::string& code, ByteView digest) {
-    if (std::ranges::count(holders_of(passage.before(), digest), code,
+void note_product_content(WriteSet& writes, const std::string& code, ByteView digest) {
+    if (std::ranges::count(holders_of(writes.before(), digest), code,
                            &wire::ContentHolder::asset) == 0) {
-        note_cleared_withdrawals(passage.overlay, passage.context, code, digest);
+        note_cleared_withdrawals(writes.overlay, writes.context, code, digest);
     }
 }
 
@@ -106,68 +106,68 @@ void note_former_owner(Overlay& overlay, const Written<wire::AssetRecord>& asset
     }
 }
 
-Verdict note_asset(Passage& passage, const Written<wire::AssetRecord>& asset) {
+Verdict note_asset(WriteSet& writes, const Written<wire::AssetRecord>& asset) {
     if (!asset.after) {
         return kPass;
     }
     if (asset.before) {
-        note_former_owner(passage.overlay, asset);
+        note_former_owner(writes.overlay, asset);
     }
     if (asset.after->derived() &&
         (!asset.before || asset.before->content() != asset.after->content() ||
          asset.before->processings() != asset.after->processings())) {
-        note_product_content(passage, std::string(asset.id), asset.after->content());
+        note_product_content(writes, std::string(asset.id), asset.after->content());
     }
     return kPass;
 }
 
-Verdict note_batch(Passage& passage, const Written<wire::CollectionRecord>& batches) {
+Verdict note_batch(WriteSet& writes, const Written<wire::CollectionRecord>& batches) {
     if (batches.after && !batches.after->contents().empty() &&
-        peek_asset(passage.overlay, batches.id)->derived()) {
-        note_product_content(passage, std::string(batches.id), *batches.after->contents().rbegin());
+        peek_asset(writes.overlay, batches.id)->derived()) {
+        note_product_content(writes, std::string(batches.id), *batches.after->contents().rbegin());
     }
     return kPass;
 }
 
-Verdict note_statement(Passage& passage, const Written<wire::StatementRecord>& statement) {
+Verdict note_statement(WriteSet& writes, const Written<wire::StatementRecord>& statement) {
     if (!statement.before && statement.after) {
-        note_authoritys_withdrawal(passage.overlay, passage.context, *statement.after);
+        note_authoritys_withdrawal(writes.overlay, writes.context, *statement.after);
     }
     return kPass;
 }
 
 // An API's routes decide what leaves, so a change of them counts as a change of content.
-Verdict guard_route(Passage& passage, const Written<wire::StatementRecord>& route) {
+Verdict guard_route(WriteSet& writes, const Written<wire::StatementRecord>& route) {
     if (!route.after || route.after->terms().form() != kApiRouteForm ||
-        route.after->asset().empty() || !knows_api_routes(passage.overlay, passage.context)) {
+        route.after->asset().empty() || !knows_api_routes(writes.overlay, writes.context)) {
         return kPass;
     }
-    // An expiry would change the routes without passing this door.
+    // An expiry would change the routes without this postcondition seeing it.
     if (const TimeMs until{route.after->terms().valid_until_ms()}; until.value != 0) {
         return refuse(Code::kStatementTerm, {fact("valid_until", until)},
                       {fact("valid_until", "none")});
     }
-    wire::AssetRecord asset = load_asset(passage.overlay, route.after->asset());
-    reopen_reviews(asset, passage.context.time);
-    store(passage.overlay, keys::asset(route.after->asset()), asset);
+    wire::AssetRecord asset = load_asset(writes.overlay, route.after->asset());
+    reopen_reviews(asset, writes.context.time);
+    store(writes.overlay, keys::asset(route.after->asset()), asset);
     return kPass;
 }
 
 }  // namespace
-}  // namespace giving_door
+}  // namespace giving_postcondition
 
-Verdict pass_giving_door(Passage& passage) {
-    if (!passage.context.has(Change::kGateDecidesGiving)) {
+Verdict check_giving_postcondition(WriteSet& writes) {
+    if (!writes.context.has(Change::kGateDecidesGiving)) {
         return kPass;
     }
-    SANQUAN_TRY_PASS(passage.each<tables::Asset>(giving_door::note_asset));
-    SANQUAN_TRY_PASS(passage.each<tables::Collection>(giving_door::note_batch));
-    SANQUAN_TRY_PASS(passage.each<tables::Statement>(giving_door::note_statement));
-    SANQUAN_TRY_PASS(passage.each<tables::Statement>(giving_door::guard_route));
-    SANQUAN_TRY_PASS(passage.each<tables::Grant>(giving_door::guard_grant));
-    SANQUAN_TRY_PASS(passage.each<tables::Use>(giving_door::guard_use));
-    SANQUAN_TRY_PASS(giving_door::guard_provisions(passage));
-    return passage.each<tables::Meter>(giving_door::guard_meter);
+    SANQUAN_TRY_PASS(writes.each<tables::Asset>(giving_postcondition::note_asset));
+    SANQUAN_TRY_PASS(writes.each<tables::Collection>(giving_postcondition::note_batch));
+    SANQUAN_TRY_PASS(writes.each<tables::Statement>(giving_postcondition::note_statement));
+    SANQUAN_TRY_PASS(writes.each<tables::Statement>(giving_postcondition::guard_route));
+    SANQUAN_TRY_PASS(writes.each<tables::Grant>(giving_postcondition::guard_grant));
+    SANQUAN_TRY_PASS(writes.each<tables::Use>(giving_postcondition::guard_use));
+    SANQUAN_TRY_PASS(giving_postcondition::guard_provisions(writes));
+    return writes.each<tables::Meter>(giving_postcondition::guard_meter);
 }
 
 }  // namespace sanquan::contracts

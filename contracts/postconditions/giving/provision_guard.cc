@@ -21,7 +21,7 @@
 #include "ledger/codec/state_market.pb.h"
 #include "ledger/model/asset_code.h"
 
-namespace sanquan::contracts::giving_door {
+namespace sanquan::contracts::giving_postcondition {
 namespace {
 
 Verdict refuse_field(const wire::StatementRecord& statement, std::string_view field,
@@ -32,22 +32,22 @@ Verdict refuse_field(const wire::StatementRecord& statement, std::string_view fi
 }
 
 // The statement speaks for all owners, so it also replaces what another of them signed.
-Verdict speak_for_owners(Passage& passage, const wire::StatementRecord& statement) {
-    Overlay& overlay = passage.overlay;
-    SANQUAN_TRY_PASS(require_owner_signatures(overlay, passage.context,
-                                              *peek_asset(overlay, statement.asset())));
-    for (const auto& mark : live_statements(overlay, passage.context.time, home_list(statement))) {
+Verdict speak_for_owners(WriteSet& writes, const wire::StatementRecord& statement) {
+    Overlay& overlay = writes.overlay;
+    SANQUAN_TRY_PASS(
+        require_owner_signatures(overlay, writes.context, *peek_asset(overlay, statement.asset())));
+    for (const auto& mark : live_statements(overlay, writes.context.time, home_list(statement))) {
         if (mark.id() != statement.id()) {
-            end_statement(overlay, passage.context, *find_statement(overlay, mark.id()), {},
+            end_statement(overlay, writes.context, *find_statement(overlay, mark.id()), {},
                           statement.id());
         }
     }
     return kPass;
 }
 
-void end_dropped_consents(Passage& passage, const std::string& code, const Provision& provision) {
-    const ReadView& before = passage.before();
-    Provision earlier = find_provision(before, passage.context, code).value_or(Provision());
+void end_dropped_consents(WriteSet& writes, const std::string& code, const Provision& provision) {
+    const ReadView& before = writes.before();
+    Provision earlier = find_provision(before, writes.context, code).value_or(Provision());
     // After a withdrawal, only the channel still says which offices were named.
     if (const auto channel = peek<tables::Channel>(before, code);
         channel && earlier.statement.empty() && approved_way(before, code)) {
@@ -58,19 +58,19 @@ void end_dropped_consents(Passage& passage, const std::string& code, const Provi
     }
     for (const std::string& office : earlier.offices) {
         auto consent =
-            find_consent(passage.overlay, passage.context, kDeliveryConsentForm, code, office);
+            find_consent(writes.overlay, writes.context, kDeliveryConsentForm, code, office);
         if (consent && !has_word(provision.offices, office)) {
-            end_statement(passage.overlay, passage.context, std::move(*consent), kProvisionForm,
+            end_statement(writes.overlay, writes.context, std::move(*consent), kProvisionForm,
                           provision.statement);
         }
     }
 }
 
 // The grant follows days later, so what would refuse it is said now.
-Verdict guard_entrusting(const Passage& passage, const wire::StatementRecord& statement,
+Verdict guard_entrusting(const WriteSet& writes, const wire::StatementRecord& statement,
                          const Provision& provision) {
-    const ReadView& view = passage.overlay;
-    const Context& context = passage.context;
+    const ReadView& view = writes.overlay;
+    const Context& context = writes.context;
     if (provision.way != ProvisionWay::kEntrusted) {
         for (const char* field : {"platform", "share", "minimum-price", "term"}) {
             if (!statement_value(statement.terms(), field).empty()) {
@@ -99,14 +99,14 @@ Verdict guard_entrusting(const Passage& passage, const wire::StatementRecord& st
     return require_channel_allows(view, context, statement.asset(), Consideration::kMoney);
 }
 
-Verdict guard_provision(Passage& passage, const wire::StatementRecord& statement) {
-    SANQUAN_TRY_PASS(speak_for_owners(passage, statement));
+Verdict guard_provision(WriteSet& writes, const wire::StatementRecord& statement) {
+    SANQUAN_TRY_PASS(speak_for_owners(writes, statement));
     const std::string& code = statement.asset();
-    const auto provision = find_provision(passage.overlay, passage.context, code);
+    const auto provision = find_provision(writes.overlay, writes.context, code);
     if (!provision) {
         return refuse_field(statement, "way", "open, application, shared, entrusted");
     }
-    SANQUAN_TRY_PASS(guard_entrusting(passage, statement, *provision));
+    SANQUAN_TRY_PASS(guard_entrusting(writes, statement, *provision));
     if (provision->way != ProvisionWay::kShared && !provision->offices.empty()) {
         return refuse_field(statement, "office", "none");
     }
@@ -115,23 +115,23 @@ Verdict guard_provision(Passage& passage, const wire::StatementRecord& statement
         provision->file.find_first_of("/\\") != std::string::npos) {
         return refuse_field(statement, "file", "a plain file name");
     }
-    const wire::AccessLevel access = peek_asset(passage.overlay, code)->access();
+    const wire::AccessLevel access = peek_asset(writes.overlay, code)->access();
     if (provision->way == ProvisionWay::kOpen && access != wire::PUBLIC) {
         return refuse(Code::kRestrictedPublication,
                       {fact("asset.access", wire::AccessLevel_Name(access))});
     }
     // An authority has agreed to this opening before. From now on, it ends with the statement.
-    if (is_open_data(passage.overlay, passage.context, code)) {
-        note_channel_basis(passage.overlay, code, ProvisionWay::kOpen);
+    if (is_open_data(writes.overlay, writes.context, code)) {
+        note_channel_basis(writes.overlay, code, ProvisionWay::kOpen);
     }
-    end_dropped_consents(passage, code, *provision);
+    end_dropped_consents(writes, code, *provision);
     return kPass;
 }
 
-Verdict guard_data_application(Passage& passage, const wire::StatementRecord& application) {
-    const ReadView& view = passage.before();
-    SANQUAN_TRY_PASS(may_apply(view, passage.context, application.asset(), application.signer()));
-    const auto open = live_statements(view, passage.context.time, home_list(application));
+Verdict guard_data_application(WriteSet& writes, const wire::StatementRecord& application) {
+    const ReadView& view = writes.before();
+    SANQUAN_TRY_PASS(may_apply(view, writes.context, application.asset(), application.signer()));
+    const auto open = live_statements(view, writes.context.time, home_list(application));
     const auto own = std::ranges::find(open, application.signer(), &wire::StatementMark::signer);
     return own == open.end() ? kPass
                              : refuse(Code::kApplicationOpen, {fact("statement", own->id()),
@@ -139,9 +139,9 @@ Verdict guard_data_application(Passage& passage, const wire::StatementRecord& ap
 }
 
 // An answer closes the application, so it must leave the applicant with either the data or a reason.
-Verdict guard_application_answer(Passage& passage, const wire::StatementRecord& answer) {
-    const ReadView& view = passage.overlay;
-    const Context& context = passage.context;
+Verdict guard_application_answer(WriteSet& writes, const wire::StatementRecord& answer) {
+    const ReadView& view = writes.overlay;
+    const Context& context = writes.context;
     if (is_own_form(view, context.height, kDataApplicationForm)) {
         return kPass;
     }
@@ -163,7 +163,7 @@ Verdict guard_application_answer(Passage& passage, const wire::StatementRecord& 
 
 struct FormGuard {
     std::string_view form;
-    Verdict (*guard)(Passage&, const wire::StatementRecord&);
+    Verdict (*guard)(WriteSet&, const wire::StatementRecord&);
 };
 
 constexpr auto kFormGuards = std::to_array<FormGuard>({
@@ -175,33 +175,33 @@ constexpr auto kFormGuards = std::to_array<FormGuard>({
     {kApplicationAnswerForm, guard_application_answer},
 });
 
-Verdict guard_by_form(Passage& passage, const Written<wire::StatementRecord>& written) {
+Verdict guard_by_form(WriteSet& writes, const Written<wire::StatementRecord>& written) {
     if (written.before || !written.after || written.after->asset().empty()) {
         return kPass;
     }
     const std::string_view form = written.after->terms().form();
     const auto* row = std::ranges::find(kFormGuards, form, &FormGuard::form);
-    return row == kFormGuards.end() || is_own_form(passage.overlay, passage.context.height, form)
+    return row == kFormGuards.end() || is_own_form(writes.overlay, writes.context.height, form)
                ? kPass
-               : row->guard(passage, *written.after);
+               : row->guard(writes, *written.after);
 }
 
 // In the share channel, the owners license its bodies, and those to whom they provide the data.
-Verdict guard_shared_licence(Passage& passage, const Written<wire::GrantRecord>& written) {
+Verdict guard_shared_licence(WriteSet& writes, const Written<wire::GrantRecord>& written) {
     if (written.before || !written.after || !written.after->parent().empty()) {
         return kPass;
     }
-    const ReadView& view = passage.overlay;
+    const ReadView& view = writes.overlay;
     const std::string& code = written.after->asset();
     const std::string& holder = written.after->holder();
     const auto channel = peek<tables::Channel>(view, code);
     if (!channel || channel->channel() != wire::CHANNEL_SHARE ||
         has_word(channel->bodies(), holder) || share_of(*peek_asset(view, code), holder) > 0 ||
-        may_receive(view, passage.context, code, holder).passed()) {
+        may_receive(view, writes.context, code, holder).passed()) {
         return kPass;
     }
     // A further office may be licensed ahead of the approval, which its download still needs.
-    if (const auto provision = find_provision(view, passage.context, code);
+    if (const auto provision = find_provision(view, writes.context, code);
         provision && has_word(provision->offices, holder) && provision->awaits_authority) {
         return kPass;
     }
@@ -225,38 +225,38 @@ std::string ask_for_single_share(const ReadView& view, const Context& context,
 }
 
 // An entrusting also ends with a franchise that is not exclusive, which other grants outlast.
-void tie_to_franchise(Passage& passage, std::string_view id) {
-    Overlay& overlay = passage.overlay;
+void tie_to_franchise(WriteSet& writes, std::string_view id) {
+    Overlay& overlay = writes.overlay;
     auto grant = load_existing<wire::GrantRecord>(overlay, keys::grant(id));
     if (!grant.franchise().empty() || !entrusting_behind(overlay, grant.holder(), id)) {
         return;
     }
     if (!grant.parent().empty()) {
         grant.set_franchise(peek_term(overlay, grant.parent())->franchise());
-    } else if (const auto own = running_franchise_of(overlay, passage.context,
+    } else if (const auto own = running_franchise_of(overlay, writes.context,
                                                      sector_of(grant.asset()), grant.holder())) {
         grant.set_franchise(own->id);
     }
     store(overlay, keys::grant(id), grant);
 }
 
-Verdict note_single_share(Passage& passage, const Written<wire::GrantRecord>& written) {
+Verdict note_single_share(WriteSet& writes, const Written<wire::GrantRecord>& written) {
     if (written.before || !written.after || written.after->right() != wire::OPERATION_MANAGEMENT) {
         return kPass;
     }
     const std::string statement =
-        ask_for_single_share(passage.overlay, passage.context, *written.after);
+        ask_for_single_share(writes.overlay, writes.context, *written.after);
     if (!statement.empty()) {
-        mark_single_share(passage.overlay, written.after->holder(), written.id, statement);
-        tie_to_franchise(passage, written.id);
+        mark_single_share(writes.overlay, written.after->holder(), written.id, statement);
+        tie_to_franchise(writes, written.id);
     }
     return kPass;
 }
 
 // A recipient has no order to cite in record_application, so its first recorded use is the last stage.
-Verdict note_first_use(Passage& passage, const Written<wire::UsageRecord>& usage) {
-    Overlay& overlay = passage.overlay;
-    if (usage.before || usage.id != passage.operation.record_use().grant() ||
+Verdict note_first_use(WriteSet& writes, const Written<wire::UsageRecord>& usage) {
+    Overlay& overlay = writes.overlay;
+    if (usage.before || usage.id != writes.operation.record_use().grant() ||
         !is_owners_gift(overlay, usage.id)) {
         return kPass;
     }
@@ -269,14 +269,14 @@ Verdict note_first_use(Passage& passage, const Written<wire::UsageRecord>& usage
 
 }  // namespace
 
-Verdict guard_provisions(Passage& passage) {
-    if (!passage.context.has(Change::kProvision)) {
+Verdict guard_provisions(WriteSet& writes) {
+    if (!writes.context.has(Change::kProvision)) {
         return kPass;
     }
-    SANQUAN_TRY_PASS(passage.each<tables::Statement>(guard_by_form));
-    SANQUAN_TRY_PASS(passage.each<tables::Grant>(guard_shared_licence));
-    SANQUAN_TRY_PASS(passage.each<tables::Grant>(note_single_share));
-    return passage.each<tables::Use>(note_first_use);
+    SANQUAN_TRY_PASS(writes.each<tables::Statement>(guard_by_form));
+    SANQUAN_TRY_PASS(writes.each<tables::Grant>(guard_shared_licence));
+    SANQUAN_TRY_PASS(writes.each<tables::Grant>(note_single_share));
+    return writes.each<tables::Use>(note_first_use);
 }
 
-}  // namespace sanquan::contracts::giving_door
+}  // namespace sanquan::contracts::giving_postcondition

@@ -30,12 +30,12 @@ using Datasets = std::vector<wire::CollectedDataset>;
 
 // The buyer, then those who hold a large stake in it, nearest first. Each of them keeps a list for all that it holds, so
 // the lists of this group cover parents, subsidiaries and sister companies.
-std::vector<std::string> group_of(const Passage& passage, const std::string& buyer) {
+std::vector<std::string> group_of(const WriteSet& writes, const std::string& buyer) {
     const std::uint64_t related =
-        parameter(passage.overlay, passage.context, Parameter::kAlertRelated);
+        parameter(writes.overlay, writes.context, Parameter::kAlertRelated);
     std::vector<std::string> group{buyer};
     for (std::size_t next = 0; next < group.size(); ++next) {
-        const auto stakes = load<wire::StakesRecord>(passage.overlay, keys::stakes(group[next]))
+        const auto stakes = load<wire::StakesRecord>(writes.overlay, keys::stakes(group[next]))
                                 .value_or(wire::StakesRecord());
         for (const wire::OwnershipShare& holder : stakes.owners()) {
             if (holder.basis_points() > related && group.size() < kGroupMax &&
@@ -50,13 +50,13 @@ std::vector<std::string> group_of(const Passage& passage, const std::string& buy
 // One acquisition, counted in one sector or region.
 class Tally {
   public:
-    Tally(Passage& passage, const std::vector<std::string>& group, std::string_view scope,
+    Tally(WriteSet& writes, const std::vector<std::string>& group, std::string_view scope,
           Parameter limit)
-        : passage_(passage),
+        : writes_(writes),
           group_(group),
           scope_(scope),
           limit_(limit),
-          most_(parameter(passage.overlay, passage.context, limit)) {}
+          most_(parameter(writes.overlay, writes.context, limit)) {}
 
     Verdict add(const wire::CollectedDataset& acquired) {
         std::vector<Datasets> lists;
@@ -78,32 +78,32 @@ class Tally {
 
   private:
     [[nodiscard]] Datasets recent_of(const std::string& member) const {
-        const ReadView& view = passage_.overlay;
+        const ReadView& view = writes_.overlay;
         const std::uint64_t period =
-            parameter(view, passage_.context, Parameter::kCombinationPeriodMs);
+            parameter(view, writes_.context, Parameter::kCombinationPeriodMs);
         const auto record = load<wire::CollectedRecord>(view, keys::collected(member, scope_))
                                 .value_or(wire::CollectedRecord());
         Datasets recent(record.datasets().begin(), record.datasets().end());
         std::erase_if(recent, [&](const wire::CollectedDataset& one) {
-            return one.time_ms() + period < passage_.context.time.value;
+            return one.time_ms() + period < writes_.context.time.value;
         });
         return recent;
     }
 
     [[nodiscard]] bool is_reviewed() const {
-        const ReadView& view = passage_.overlay;
+        const ReadView& view = writes_.overlay;
         const auto review = statement_in_force(
-            view, passage_.context.time,
+            view, writes_.context.time,
             {kCombinationReviewForm, keys::organisation(group_.front()), scope_});
         return review &&
-               holds_role(view, passage_.context, review->signer(), wire::SECRECY_AUTHORITY);
+               holds_role(view, writes_.context, review->signer(), wire::SECRECY_AUTHORITY);
     }
 
     // SECURITY: a seller may get these refusals, so they name neither datasets nor related parties.
     [[nodiscard]] Verdict require_room(std::uint64_t collected, std::uint64_t unasked) const {
         const std::string& buyer = group_.front();
         const std::vector<Fact> facts{fact("scope", scope_),
-                                      parameter_fact(passage_.overlay, passage_.context, limit_)};
+                                      parameter_fact(writes_.overlay, writes_.context, limit_)};
         if (collected >= most_) {
             const Bytes subject = keys::organisation(buyer);
             return refuse(Code::kStatementMissing, facts,
@@ -128,80 +128,79 @@ class Tally {
         const auto kept = static_cast<std::ptrdiff_t>(std::min<std::uint64_t>(list.size(), most_));
         wire::CollectedRecord record;
         record.mutable_datasets()->Add(list.end() - kept, list.end());
-        store(passage_.overlay, keys::collected(member, scope_), record);
+        store(writes_.overlay, keys::collected(member, scope_), record);
     }
 
-    Passage& passage_;
+    WriteSet& writes_;
     const std::vector<std::string>& group_;
     std::string_view scope_;
     Parameter limit_;
     std::uint64_t most_;
 };
 
-bool counts_datasets(const Passage& passage) {
-    return passage.once_a_block(&RuleBook::DoorSettings::counts_datasets, [&] {
-        return parameter(passage.overlay, passage.context, Parameter::kCombinationReviewRequired) !=
+bool counts_datasets(const WriteSet& writes) {
+    return writes.once_a_block(&RuleBook::PostconditionSettings::counts_datasets, [&] {
+        return parameter(writes.overlay, writes.context, Parameter::kCombinationReviewRequired) !=
                0;
     });
 }
 
-Verdict count_dataset(Passage& passage, const std::string& buyer, std::string_view asset,
+Verdict count_dataset(WriteSet& writes, const std::string& buyer, std::string_view asset,
                       bool unasked = false) {
     wire::CollectedDataset acquired;
     acquired.set_asset(std::string(asset));
-    acquired.set_time_ms(passage.context.time.value);
+    acquired.set_time_ms(writes.context.time.value);
     acquired.set_unasked(unasked);
-    const std::vector<std::string> group = group_of(passage, buyer);
-    SANQUAN_TRY_PASS(Tally(passage, group, sector_of(asset), Parameter::kCombinationSectorDatasets)
+    const std::vector<std::string> group = group_of(writes, buyer);
+    SANQUAN_TRY_PASS(Tally(writes, group, sector_of(asset), Parameter::kCombinationSectorDatasets)
                          .add(acquired));
-    return Tally(passage, group, region_of(asset), Parameter::kCombinationRegionDatasets)
+    return Tally(writes, group, region_of(asset), Parameter::kCombinationRegionDatasets)
         .add(acquired);
 }
 
 }  // namespace
 
-Verdict count_order(Passage& passage, const Written<wire::OrderRecord>& order) {
-    return order.before || !order.after || !counts_datasets(passage)
+Verdict count_order(WriteSet& writes, const Written<wire::OrderRecord>& order) {
+    return order.before || !order.after || !counts_datasets(writes)
                ? kPass
-               : count_dataset(passage, order.after->buyer(), order.after->asset());
+               : count_dataset(writes, order.after->buyer(), order.after->asset());
 }
 
-Verdict count_grant(Passage& passage, const Written<wire::GrantRecord>& grant) {
+Verdict count_grant(WriteSet& writes, const Written<wire::GrantRecord>& grant) {
     // An order was counted when it was placed, and a franchise is the decision that one company shall operate a whole sector.
     if (grant.before || !grant.after || !grant.after->order().empty() ||
         (!grant.after->franchise().empty() &&
-         peek_existing<tables::Franchise>(passage.overlay, grant.after->franchise())
-             ->exclusive()) ||
-        !counts_datasets(passage)) {
+         peek_existing<tables::Franchise>(writes.overlay, grant.after->franchise())->exclusive()) ||
+        !counts_datasets(writes)) {
         return kPass;
     }
     const std::string& holder = grant.after->holder();
     const std::string& asset = grant.after->asset();
-    return share_of(*peek_asset(passage.overlay, asset), holder) > 0
+    return share_of(*peek_asset(writes.overlay, asset), holder) > 0
                ? kPass
-               : count_dataset(passage, holder, asset, !passage.context.signers.contains(holder));
+               : count_dataset(writes, holder, asset, !writes.context.signers.contains(holder));
 }
 
-Verdict count_new_owners(Passage& passage, const Written<wire::AssetRecord>& asset) {
+Verdict count_new_owners(WriteSet& writes, const Written<wire::AssetRecord>& asset) {
     // An asset that goes through public notice was registered or returned to its owner, not acquired.
     if (!asset.before || !asset.after || asset.after->status() == wire::ASSET_PUBLIC_NOTICE ||
-        !counts_datasets(passage)) {
+        !counts_datasets(writes)) {
         return kPass;
     }
     for (const wire::OwnershipShare& owner : asset.after->owners()) {
         if (share_of(*asset.before, owner.organisation()) == 0) {
-            SANQUAN_TRY_PASS(count_dataset(passage, owner.organisation(), asset.id));
+            SANQUAN_TRY_PASS(count_dataset(writes, owner.organisation(), asset.id));
         }
     }
     return kPass;
 }
 
-Verdict guard_combination_review(Passage& passage, const wire::StatementRecord& statement) {
-    const ReadView& view = passage.overlay;
+Verdict guard_combination_review(WriteSet& writes, const wire::StatementRecord& statement) {
+    const ReadView& view = writes.overlay;
     const std::string& scope = statement.key();
     if (statement.terms().form() != kCombinationReviewForm || is_region_shape(scope) ||
         require_sector(view, scope).passed() ||
-        is_own_form(view, passage.context.height, kCombinationReviewForm)) {
+        is_own_form(view, writes.context.height, kCombinationReviewForm)) {
         return kPass;
     }
     return refuse(Code::kStatementValue, {fact("field", "scope"), fact("value", scope)},

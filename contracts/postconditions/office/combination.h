@@ -5,7 +5,7 @@
 // node/reports/alerts remains.
 #pragma once
 
-#include "contracts/postconditions/passage.h"
+#include "contracts/postconditions/write_set.h"
 #include "ledger/codec/state_asset.pb.h"
 #include "ledger/codec/state_market.pb.h"
 #include "ledger/codec/state_policy.pb.h"
@@ -13,11 +13,11 @@
 namespace sanquan::contracts::office {
 
 // Every way to a dataset writes one of these three records: kStatementMissing, kSignatureRequired.
-Verdict count_order(Passage& passage, const Written<wire::OrderRecord>& order);
-Verdict count_grant(Passage& passage, const Written<wire::GrantRecord>& grant);
-Verdict count_new_owners(Passage& passage, const Written<wire::AssetRecord>& asset);
+Verdict count_order(WriteSet& writes, const Written<wire::OrderRecord>& order);
+Verdict count_grant(WriteSet& writes, const Written<wire::GrantRecord>& grant);
+Verdict count_new_owners(WriteSet& writes, const Written<wire::AssetRecord>& asset);
 
 // A new `combination-review` names a sector or a region: kStatementValue.
-Verdict guard_combination_review(Passage& passage, const wire::StatementRecord& statement);
+Verdict guard_combination_review(WriteSet& writes, const wire::StatementRecord& statement);
 
 }  // namespace sanquan::contracts::office

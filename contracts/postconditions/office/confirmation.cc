@@ -12,15 +12,14 @@ namespace sanquan::contracts::office {
 namespace {
 
 // SECURITY: a pseudonym needs no confirmation to trade, but an exchange can enter any number of them with its own keys.
-Verdict require_fit_for_office(const Passage& passage, std::string_view id) {
-    const ReadView& view = passage.overlay;
+Verdict require_fit_for_office(const WriteSet& writes, std::string_view id) {
+    const ReadView& view = writes.overlay;
     SANQUAN_TRY_PASS(require_confirmed(view, id));
     const auto entry = find_organisation(view, id);
     if (!entry || entry->kind() != wire::INDIVIDUAL || entry->claimed_ms() != 0 ||
         entry->registered_by().empty() ||
-        holds_role(view, passage.context, entry->registered_by(),
-                   wire::INFORMATISATION_AUTHORITY) ||
-        parameter(view, passage.context, Parameter::kConfirmationRequired) == 0) {
+        holds_role(view, writes.context, entry->registered_by(), wire::INFORMATISATION_AUTHORITY) ||
+        parameter(view, writes.context, Parameter::kConfirmationRequired) == 0) {
         return kPass;
     }
     return refuse(Code::kPartyUnconfirmed, {fact("organisation", id)},
@@ -28,7 +27,7 @@ Verdict require_fit_for_office(const Passage& passage, std::string_view id) {
 }
 
 // A seat is judged when it is given, and again when it gives its opinion, because its panel may be older than this rule.
-Verdict guard_seats(const Passage& passage, const wire::Panel& before, const wire::Panel& after) {
+Verdict guard_seats(const WriteSet& writes, const wire::Panel& before, const wire::Panel& after) {
     for (const wire::PanelSeat& seat : after.seats()) {
         const auto is_same = [&](const wire::PanelSeat& earlier) {
             return earlier.organisation() == seat.organisation() &&
@@ -36,7 +35,7 @@ Verdict guard_seats(const Passage& passage, const wire::Panel& before, const wir
         };
         if (before.opinions_due_ms() != after.opinions_due_ms() ||
             std::none_of(before.seats().begin(), before.seats().end(), is_same)) {
-            SANQUAN_TRY_PASS(require_fit_for_office(passage, seat.organisation()));
+            SANQUAN_TRY_PASS(require_fit_for_office(writes, seat.organisation()));
         }
     }
     return kPass;
@@ -51,34 +50,34 @@ Verdict require_confirmed(const ReadView& view, std::string_view organisation) {
                : kPass;
 }
 
-Verdict guard_appointment(Passage& passage, std::string_view organisation, std::string_view role) {
+Verdict guard_appointment(WriteSet& writes, std::string_view organisation, std::string_view role) {
     // These roles only admit to the market. Every other one decides about others or reads their records.
     const bool is_membership = role == keys::word(wire::EXCHANGE_MEMBER) ||
                                role == keys::word(wire::ASSET_OWNER) ||
                                role == keys::word(wire::DATA_USER);
-    return is_membership ? kPass : require_fit_for_office(passage, organisation);
+    return is_membership ? kPass : require_fit_for_office(writes, organisation);
 }
 
-Verdict guard_node_keeper(Passage& passage, const Written<wire::NodeRecord>& node) {
+Verdict guard_node_keeper(WriteSet& writes, const Written<wire::NodeRecord>& node) {
     return node.before || !node.after ? kPass
-                                      : require_fit_for_office(passage, node.after->organisation());
+                                      : require_fit_for_office(writes, node.after->organisation());
 }
 
-Verdict guard_panels(Passage& passage, const Written<wire::DisputeRecord>& dispute) {
+Verdict guard_panels(WriteSet& writes, const Written<wire::DisputeRecord>& dispute) {
     if (!dispute.after) {
         return kPass;
     }
     const wire::DisputeRecord& before =
         dispute.before ? *dispute.before : wire::DisputeRecord::default_instance();
-    SANQUAN_TRY_PASS(guard_seats(passage, before.panel(), dispute.after->panel()));
-    return guard_seats(passage, before.appeal_panel(), dispute.after->appeal_panel());
+    SANQUAN_TRY_PASS(guard_seats(writes, before.panel(), dispute.after->panel()));
+    return guard_seats(writes, before.appeal_panel(), dispute.after->appeal_panel());
 }
 
-Verdict guard_statement_signer(Passage& passage, const wire::StatementRecord& statement) {
+Verdict guard_statement_signer(WriteSet& writes, const wire::StatementRecord& statement) {
     // An unconfirmed company may buy licences, so it must be heard in a dispute about its own order.
     const std::string& form = statement.terms().form();
     const bool pleads = form == "dispute-evidence" || form == "dispute-appeal";
-    return pleads ? kPass : require_confirmed(passage.overlay, statement.signer());
+    return pleads ? kPass : require_confirmed(writes.overlay, statement.signer());
 }
 
 }  // namespace sanquan::contracts::office

@@ -4,7 +4,7 @@
 
 #include <string_view>
 
-#include "contracts/postconditions/passage.h"
+#include "contracts/postconditions/write_set.h"
 #include "ledger/codec/state_market.pb.h"
 #include "ledger/codec/state_party.pb.h"
 #include "ledger/codec/state_policy.pb.h"
@@ -15,9 +15,9 @@ namespace sanquan::contracts::office {
 Verdict require_confirmed(const ReadView& view, std::string_view organisation);
 
 // `role` is the role's word in its state key.
-Verdict guard_appointment(Passage& passage, std::string_view organisation, std::string_view role);
-Verdict guard_node_keeper(Passage& passage, const Written<wire::NodeRecord>& node);
-Verdict guard_panels(Passage& passage, const Written<wire::DisputeRecord>& dispute);
-Verdict guard_statement_signer(Passage& passage, const wire::StatementRecord& statement);
+Verdict guard_appointment(WriteSet& writes, std::string_view organisation, std::string_view role);
+Verdict guard_node_keeper(WriteSet& writes, const Written<wire::NodeRecord>& node);
+Verdict guard_panels(WriteSet& writes, const Written<wire::DisputeRecord>& dispute);
+Verdict guard_statement_signer(WriteSet& writes, const wire::StatementRecord& statement);
 
 }  // namespace sanquan::contracts::office

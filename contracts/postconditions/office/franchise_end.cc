@@ -24,82 +24,81 @@ Verdict decision_missing(std::string_view company, std::string_view sector) {
 }
 
 // Fills in by whose will the franchise ends.
-Verdict find_authority(const Passage& passage, std::string_view company, std::string_view sector,
+Verdict find_authority(const WriteSet& writes, std::string_view company, std::string_view sector,
                        wire::FranchiseEndRecord& end) {
-    if (!passage.operation.has_cast_vote()) {
+    if (!writes.operation.has_cast_vote()) {
         end.set_ended_by(std::string(company));
-        Verdict verdict = require_signer(passage.overlay, passage.context, company);
+        Verdict verdict = require_signer(writes.overlay, writes.context, company);
         if (verdict.refused()) {
             verdict.refusal().would_pass = {fact("signature_of", company),
                                             fact("command", "sanquan tender revoke")};
         }
         return verdict;
     }
-    const auto decision =
-        find_revocation_decision(passage.overlay, passage.context, company, sector);
+    const auto decision = find_revocation_decision(writes.overlay, writes.context, company, sector);
     if (!decision) {
         return decision_missing(company, sector);
     }
     end.set_ended_by(decision->signer());
     end.set_decision(decision->id());
-    end.set_proposal(passage.operation.cast_vote().proposal());
+    end.set_proposal(writes.operation.cast_vote().proposal());
     return kPass;
 }
 
 // The successor need not wait for a franchise that has ended. A company that leaves also gives up the one that it has won.
-void settle_next_franchise(Passage& passage, Franchise next, std::string_view company,
+void settle_next_franchise(WriteSet& writes, Franchise next, std::string_view company,
                            wire::FranchiseEndRecord end) {
     wire::FranchiseRecord& record = next.record;
     if (record.platform() != company) {
-        schedule_franchise(passage.overlay, passage.context, next,
+        schedule_franchise(writes.overlay, writes.context, next,
                            record.valid_until_ms() - record.valid_from_ms());
         return;
     }
     end.set_awarded_until_ms(record.valid_until_ms());
-    record.set_valid_from_ms(passage.context.time.value);
-    record.set_valid_until_ms(passage.context.time.value);
-    store(passage.overlay, keys::franchise(next.id), record);
-    store(passage.overlay, keys::franchise_end(next.id), end);
-    passage.outcome.facts.push_back(fact("franchise_ended", next.id));
+    record.set_valid_from_ms(writes.context.time.value);
+    record.set_valid_until_ms(writes.context.time.value);
+    store(writes.overlay, keys::franchise(next.id), record);
+    store(writes.overlay, keys::franchise_end(next.id), end);
+    writes.outcome.facts.push_back(fact("franchise_ended", next.id));
 }
 
 }  // namespace
 
-Verdict end_franchises(Passage& passage, std::string_view company, std::string_view sector) {
+Verdict end_franchises(WriteSet& writes, std::string_view company, std::string_view sector) {
     wire::FranchiseEndRecord end;
-    SANQUAN_TRY_PASS(find_authority(passage, company, sector, end));
-    for (auto& [id, franchise] : running_franchises(passage.overlay, passage.context, sector)) {
+    SANQUAN_TRY_PASS(find_authority(writes, company, sector, end));
+    for (auto& [id, franchise] : running_franchises(writes.overlay, writes.context, sector)) {
         if (franchise.platform() != company) {
             continue;
         }
         end.set_awarded_until_ms(franchise.valid_until_ms());
         // No term that began is empty, so franchises keep their order in time.
         franchise.set_valid_until_ms(
-            std::max(passage.context.time.value, franchise.valid_from_ms() + 1));
-        store(passage.overlay, keys::franchise(id), franchise);
-        store(passage.overlay, keys::franchise_end(id), end);
-        passage.outcome.facts.push_back(fact("franchise_ended", id));
+            std::max(writes.context.time.value, franchise.valid_from_ms() + 1));
+        store(writes.overlay, keys::franchise(id), franchise);
+        store(writes.overlay, keys::franchise_end(id), end);
+        writes.outcome.facts.push_back(fact("franchise_ended", id));
     }
-    if (const auto next = next_franchise(passage.overlay, passage.context, sector)) {
-        settle_next_franchise(passage, *next, company, end);
+    if (const auto next = next_franchise(writes.overlay, writes.context, sector)) {
+        settle_next_franchise(writes, *next, company, end);
     }
     return kPass;
 }
 
-Verdict guard_revocation_decision(Passage& passage, const wire::StatementRecord& statement) {
+Verdict guard_revocation_decision(WriteSet& writes, const wire::StatementRecord& statement) {
     return statement.terms().form() != kFranchiseRevocationForm ||
-                   is_own_form(passage.overlay, passage.context.height, kFranchiseRevocationForm)
+                   is_own_form(writes.overlay, writes.context.height, kFranchiseRevocationForm)
                ? kPass
-               : check_revocation_grounds(passage.overlay, passage.context, statement);
+               : check_revocation_grounds(writes.overlay, writes.context, statement);
 }
 
-Verdict guard_revocation_proposal(Passage& passage, const Written<wire::ProposalRecord>& proposal) {
+Verdict guard_revocation_proposal(WriteSet& writes, const Written<wire::ProposalRecord>& proposal) {
     if (proposal.before || !proposal.after) {
         return kPass;
     }
     const wire::RevokeRole& revocation = proposal.after->proposal().revoke_role();
     return revocation.role() != wire::PLATFORM_COMPANY ||
-                   find_revocation_decision(passage.overlay, passage.context,
+                   find_revocation_decision(writes.overlay, writes.context,
                                             revocation.organisation(), revocation.sector())
                ? kPass
                : decision_missing(revocation.organisation(), revocation.sector());

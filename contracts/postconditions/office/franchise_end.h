@@ -7,17 +7,17 @@
 
 #include <string_view>
 
-#include "contracts/postconditions/passage.h"
+#include "contracts/postconditions/write_set.h"
 #include "ledger/codec/state_party.pb.h"
 #include "ledger/codec/state_policy.pb.h"
 
 namespace sanquan::contracts::office {
 
 // The company has just lost its role in the sector: kSignatureRequired, kStatementMissing.
-Verdict end_franchises(Passage& passage, std::string_view company, std::string_view sector);
+Verdict end_franchises(WriteSet& writes, std::string_view company, std::string_view sector);
 
 // These two refuse at once what the last vote could not enact.
-Verdict guard_revocation_decision(Passage& passage, const wire::StatementRecord& statement);
-Verdict guard_revocation_proposal(Passage& passage, const Written<wire::ProposalRecord>& proposal);
+Verdict guard_revocation_decision(WriteSet& writes, const wire::StatementRecord& statement);
+Verdict guard_revocation_proposal(WriteSet& writes, const Written<wire::ProposalRecord>& proposal);
 
 }  // namespace sanquan::contracts::office

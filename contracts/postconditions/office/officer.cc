@@ -17,45 +17,45 @@
 namespace sanquan::contracts::office {
 namespace {
 
-Verdict require_accepted(const Passage& passage, const std::string& officer) {
-    SANQUAN_TRY_PASS(require_signer(passage.overlay, passage.context, officer));
-    return require_confirmed(passage.overlay, officer);
+Verdict require_accepted(const WriteSet& writes, const std::string& officer) {
+    SANQUAN_TRY_PASS(require_signer(writes.overlay, writes.context, officer));
+    return require_confirmed(writes.overlay, officer);
 }
 
-void wait_for_officer(Passage& passage, std::string_view code, wire::AssetRecord asset) {
+void wait_for_officer(WriteSet& writes, std::string_view code, wire::AssetRecord asset) {
     wire::NamedOfficerRecord named;
     named.set_organisation(asset.responsible_officer());
     for (const wire::OwnershipShare& owner : asset.owners()) {
         named.add_owners(owner.organisation());
     }
     asset.clear_responsible_officer();
-    store(passage.overlay, keys::asset(code), asset);
-    store(passage.overlay, keys::named_officer(code), named);
-    passage.outcome.facts.push_back(fact("officer_must_sign", named.organisation()));
+    store(writes.overlay, keys::asset(code), asset);
+    store(writes.overlay, keys::named_officer(code), named);
+    writes.outcome.facts.push_back(fact("officer_must_sign", named.organisation()));
 }
 
-void install_officer(Passage& passage, const std::string& code, wire::AssetRecord asset,
+void install_officer(WriteSet& writes, const std::string& code, wire::AssetRecord asset,
                      const std::string& officer) {
     asset.set_responsible_officer(officer);
-    store(passage.overlay, keys::asset(code), asset);
-    passage.outcome.facts.push_back(fact("responsible_officer", officer));
+    store(writes.overlay, keys::asset(code), asset);
+    writes.outcome.facts.push_back(fact("responsible_officer", officer));
 }
 
-Verdict accept_office(Passage& passage, const std::string& code, const std::string& signer) {
-    const wire::AssetRecord asset = load_asset(passage.overlay, code);
-    if (waiting_officer(passage.overlay, code, asset) != signer) {
+Verdict accept_office(WriteSet& writes, const std::string& code, const std::string& signer) {
+    const wire::AssetRecord asset = load_asset(writes.overlay, code);
+    if (waiting_officer(writes.overlay, code, asset) != signer) {
         return refuse(Code::kNotNamedOfficer, {fact("sender", signer), fact("asset", code)},
                       {fact("sender", "the organisation that the present owners named"),
                        fact("operation", "amend_asset")});
     }
-    passage.overlay.erase(keys::named_officer(code));
-    install_officer(passage, code, asset, signer);
+    writes.overlay.erase(keys::named_officer(code));
+    install_officer(writes, code, asset, signer);
     return kPass;
 }
 
 // The office passes to an owner, because an empty one would let the officer stop all trade.
-Verdict resign_office(Passage& passage, const std::string& code, const std::string& signer) {
-    const wire::AssetRecord asset = load_asset(passage.overlay, code);
+Verdict resign_office(WriteSet& writes, const std::string& code, const std::string& signer) {
+    const wire::AssetRecord asset = load_asset(writes.overlay, code);
     if (share_of(asset, signer) > 0) {
         return refuse(Code::kOfficerIsOwner, {fact("sender", signer), fact("asset", code)},
                       {fact("operation", "amend_asset")});
@@ -63,42 +63,42 @@ Verdict resign_office(Passage& passage, const std::string& code, const std::stri
     const auto largest = std::max_element(
         asset.owners().begin(), asset.owners().end(),
         [](const auto& a, const auto& b) { return a.basis_points() < b.basis_points(); });
-    install_officer(passage, code, asset, largest->organisation());
+    install_officer(writes, code, asset, largest->organisation());
     return kPass;
 }
 
 }  // namespace
 
-Verdict guard_officer(Passage& passage, const Written<wire::AssetRecord>& asset) {
+Verdict guard_officer(WriteSet& writes, const Written<wire::AssetRecord>& asset) {
     if (!asset.after || asset.after->responsible_officer().empty()) {
         return kPass;
     }
     const std::string& officer = asset.after->responsible_officer();
     if (asset.before && asset.before->responsible_officer().empty() &&
-        exists<tables::OfficerNamed>(passage.overlay, asset.id)) {
-        passage.overlay.erase(keys::named_officer(asset.id));
+        exists<tables::OfficerNamed>(writes.overlay, asset.id)) {
+        writes.overlay.erase(keys::named_officer(asset.id));
     }
     if (share_of(*asset.after, officer) > 0 ||
         (asset.before && asset.before->responsible_officer() == officer)) {
         return kPass;
     }
-    Verdict verdict = require_accepted(passage, officer);
+    Verdict verdict = require_accepted(writes, officer);
     if (verdict.passed() || asset.before) {
         return verdict;
     }
-    wait_for_officer(passage, asset.id, *asset.after);
+    wait_for_officer(writes, asset.id, *asset.after);
     return kPass;
 }
 
-Verdict change_officer(Passage& passage, const wire::StatementRecord& statement) {
+Verdict change_officer(WriteSet& writes, const wire::StatementRecord& statement) {
     const std::string& form = statement.terms().form();
     const bool accepts = form == "officer-acceptance";
     if ((!accepts && form != "officer-resignation") ||
-        is_own_form(passage.overlay, passage.context.height, form)) {
+        is_own_form(writes.overlay, writes.context.height, form)) {
         return kPass;
     }
-    return accepts ? accept_office(passage, statement.asset(), statement.signer())
-                   : resign_office(passage, statement.asset(), statement.signer());
+    return accepts ? accept_office(writes, statement.asset(), statement.signer())
+                   : resign_office(writes, statement.asset(), statement.signer());
 }
 
 }  // namespace sanquan::contracts::office

@@ -18,25 +18,25 @@ namespace {
 // BOUND: owners that one record remembers. The earliest stay, so that further moves cannot push the real one out.
 constexpr int kFormerOwnersMax = 8;
 
-bool has_second_office(const Passage& passage, const Handover& handover) {
-    const Context& context = passage.context;
+bool has_second_office(const WriteSet& writes, const Handover& handover) {
+    const Context& context = writes.context;
     return std::ranges::any_of(context.signers, [&](const std::string& signer) {
         return signer != context.sender && share_of(handover.after, signer) == 0 &&
-               holds_role(passage.overlay, context, signer, wire::LEADING_GROUP) &&
-               require_active(passage.overlay, context, signer).passed();
+               holds_role(writes.overlay, context, signer, wire::LEADING_GROUP) &&
+               require_active(writes.overlay, context, signer).passed();
     });
 }
 
 }  // namespace
 
-Verdict check_displacement(Passage& passage, const Handover& handover) {
-    if (has_second_office(passage, handover)) {
+Verdict check_displacement(WriteSet& writes, const Handover& handover) {
+    if (has_second_office(writes, handover)) {
         return kPass;
     }
-    Overlay& overlay = passage.overlay;
+    Overlay& overlay = writes.overlay;
     const auto buyer = find_organisation(overlay, handover.buyer);
     if (buyer && buyer->threshold() != 0 &&
-        parameter(overlay, passage.context, Parameter::kFirstClaimCosigned) != 0) {
+        parameter(overlay, writes.context, Parameter::kFirstClaimCosigned) != 0) {
         return refuse(Code::kOfficeGivesAway,
                       {fact("asset", handover.code), fact("owner", handover.buyer)},
                       {fact("signature_of", keys::word(wire::LEADING_GROUP))});

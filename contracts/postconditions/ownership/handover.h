@@ -10,7 +10,7 @@
 #include <string>
 
 #include "contracts/market/ownership/seller_powers.h"
-#include "contracts/postconditions/passage.h"
+#include "contracts/postconditions/write_set.h"
 #include "ledger/codec/agreement.pb.h"
 #include "ledger/codec/state_asset.pb.h"
 
@@ -26,33 +26,33 @@ struct Handover {
 };
 
 // displacement.cc: none of the sellers has keys, so an office has moved the asset.
-Verdict check_displacement(Passage& passage, const Handover& handover);
+Verdict check_displacement(WriteSet& writes, const Handover& handover);
 
 // reserved_asset.cc: an asset that was ordered stays as its buyer saw it.
-Verdict guard_reserved_assets(Passage& passage);
+Verdict guard_reserved_assets(WriteSet& writes);
 
 // sellers.cc: sellers lose the rights, the income and the post of responsible officer that their
 // remaining shares do not justify.
 SharesSold shares_sold_by(const std::string& seller, const Handover& handover);
-void take_sellers_rights(Passage& passage, const Handover& handover);
-void pass_officers_post(Passage& passage, const Handover& handover);
-Verdict guard_sold_cooperation(Passage& passage, const Written<wire::AgreementRecord>& agreement);
+void take_sellers_rights(WriteSet& writes, const Handover& handover);
+void pass_officers_post(WriteSet& writes, const Handover& handover);
+Verdict guard_sold_cooperation(WriteSet& writes, const Written<wire::AgreementRecord>& agreement);
 
 // series_sale.cc: subscribers follow a series whose control passes.
-Verdict pass_subscribers_on(Passage& passage, const Handover& handover);
+Verdict pass_subscribers_on(WriteSet& writes, const Handover& handover);
 
 // product_sale.cc: the sale of a product pledges its sources. If a party to that pledge later
 // revokes a source's grant, the grant stays valid for the product.
-void pledge_sources(Passage& passage, const Handover& handover);
-void spare_products(Passage& passage, const std::string& id, const wire::GrantRecord& revoked);
+void pledge_sources(WriteSet& writes, const Handover& handover);
+void spare_products(WriteSet& writes, const std::string& id, const wire::GrantRecord& revoked);
 // A second revocation, by somebody who has not pledged the grant, ends the products too.
-Verdict end_sparing(Passage& passage, const std::string& id, const wire::GrantRecord& revoked);
+Verdict end_sparing(WriteSet& writes, const std::string& id, const wire::GrantRecord& revoked);
 // The new grant of a source takes over the pledges of the old one.
-void renew_pledge(Passage& passage, const std::string& old_grant, const std::string& new_grant);
+void renew_pledge(WriteSet& writes, const std::string& old_grant, const std::string& new_grant);
 
 // pledged_source.cc: nobody takes a pledged source away from the products that were sold.
-Verdict guard_source_state(Passage& passage, const Written<wire::AssetRecord>& asset);
-Verdict guard_source_owners(Passage& passage, const Handover& handover);
-Verdict guard_source_renewal(Passage& passage, const Written<wire::DerivationRecord>& derivation);
+Verdict guard_source_state(WriteSet& writes, const Written<wire::AssetRecord>& asset);
+Verdict guard_source_owners(WriteSet& writes, const Handover& handover);
+Verdict guard_source_renewal(WriteSet& writes, const Written<wire::DerivationRecord>& derivation);
 
 }  // namespace sanquan::contracts

@@ -1,4 +1,4 @@
-// The door for ownership. A seller keeps no more than its share and cannot undo what it sold, and no office gives an asset
+// The postcondition for ownership. A seller keeps no more than its share and cannot undo what it sold, and no office gives an asset
 // away alone. What the buyer signs for stands in market/ownership/sale_terms.h.
 #include <algorithm>
 
@@ -6,8 +6,8 @@
 #include "contracts/core/party_records.h"
 #include "contracts/core/records.h"
 #include "contracts/market/meters/meter_split.h"
-#include "contracts/postconditions/doors.h"
 #include "contracts/postconditions/ownership/handover.h"
+#include "contracts/postconditions/postconditions.h"
 #include "contracts/rights/asset_rules.h"
 #include "contracts/rights/content/content_ties.h"
 #include "ledger/model/split_keys.h"
@@ -16,20 +16,20 @@
 namespace sanquan::contracts {
 namespace {
 
-bool can_consent(const Passage& passage, const std::string& owner) {
-    return passage.context.signers.contains(owner) ||
-           ask_party(passage.overlay, passage.context, owner, [](PartyRecords& party) {
+bool can_consent(const WriteSet& writes, const std::string& owner) {
+    return writes.context.signers.contains(owner) ||
+           ask_party(writes.overlay, writes.context, owner, [](PartyRecords& party) {
                return party.organisation() != nullptr && party.organisation()->threshold() != 0;
            });
 }
 
 // Nearly every sale is of this kind, and the contract has then done all there is to do. Before it is licensed, an asset
 // earns nothing and is nobody's source.
-bool is_plain_sale(const Passage& passage, const Written<wire::AssetRecord>& asset) {
+bool is_plain_sale(const WriteSet& writes, const Written<wire::AssetRecord>& asset) {
     const wire::AssetRecord& before = *asset.before;
     return before.owners_size() == 1 && asset.after->owners_size() == 1 && !before.derived() &&
-           can_consent(passage, before.owners(0).organisation()) &&
-           (before.stage() < wire::LICENSED || !exists<tables::Grants>(passage.overlay, asset.id));
+           can_consent(writes, before.owners(0).organisation()) &&
+           (before.stage() < wire::LICENSED || !exists<tables::Grants>(writes.overlay, asset.id));
 }
 
 Handover handover_of(const Written<wire::AssetRecord>& asset) {
@@ -48,73 +48,73 @@ Handover handover_of(const Written<wire::AssetRecord>& asset) {
     return handover;
 }
 
-Verdict guard_owners(Passage& passage, const Written<wire::AssetRecord>& asset) {
+Verdict guard_owners(WriteSet& writes, const Written<wire::AssetRecord>& asset) {
     if (!asset.before || !asset.after) {
         return kPass;
     }
     if (have_same_owners(*asset.before, *asset.after)) {
-        return guard_source_state(passage, asset);
+        return guard_source_state(writes, asset);
     }
-    if (is_plain_sale(passage, asset)) {
+    if (is_plain_sale(writes, asset)) {
         return kPass;
     }
     const Handover handover = handover_of(asset);
     if (std::ranges::none_of(handover.sellers, [&](const std::string& seller) {
-            return can_consent(passage, seller);
+            return can_consent(writes, seller);
         })) {
-        SANQUAN_TRY_PASS(check_displacement(passage, handover));
+        SANQUAN_TRY_PASS(check_displacement(writes, handover));
     }
-    if (exists<tables::Grants>(passage.overlay, handover.code)) {
-        SANQUAN_TRY_PASS(guard_source_owners(passage, handover));
-        take_sellers_rights(passage, handover);
-        SANQUAN_TRY_PASS(pass_subscribers_on(passage, handover));
-        if (passage.context.has(Change::kMetersKeepTheirSplit)) {
-            note_owners_change(passage.overlay, passage.context, handover.code, handover.before);
+    if (exists<tables::Grants>(writes.overlay, handover.code)) {
+        SANQUAN_TRY_PASS(guard_source_owners(writes, handover));
+        take_sellers_rights(writes, handover);
+        SANQUAN_TRY_PASS(pass_subscribers_on(writes, handover));
+        if (writes.context.has(Change::kMetersKeepTheirSplit)) {
+            note_owners_change(writes.overlay, writes.context, handover.code, handover.before);
         }
     }
-    pass_officers_post(passage, handover);
+    pass_officers_post(writes, handover);
     if (handover.after.derived()) {
-        pledge_sources(passage, handover);
+        pledge_sources(writes, handover);
     }
     return kPass;
 }
 
-Verdict guard_revocation(Passage& passage, const Written<wire::GrantRecord>& grant) {
+Verdict guard_revocation(WriteSet& writes, const Written<wire::GrantRecord>& grant) {
     if (!grant.before || !grant.after || grant.after->revoked_ms() == 0) {
         return kPass;
     }
     if (grant.before->revoked_ms() == 0) {
-        spare_products(passage, std::string(grant.id), *grant.after);
+        spare_products(writes, std::string(grant.id), *grant.after);
     } else if (grant.before->revoked_by() != grant.after->revoked_by()) {
-        return end_sparing(passage, std::string(grant.id), *grant.after);
+        return end_sparing(writes, std::string(grant.id), *grant.after);
     }
     return kPass;
 }
 
 // A meter pays those who owned the data when it was opened.
-Verdict keep_meter_split(Passage& passage, const Written<wire::MeterRecord>& meter) {
+Verdict keep_meter_split(WriteSet& writes, const Written<wire::MeterRecord>& meter) {
     const Bytes key = keys::meter_split(meter.id);
     if (!meter.before && meter.after->has_deposit()) {
-        fix_meter_split(passage.overlay, passage.context, *meter.after);
-    } else if (meter.after->status() == wire::METER_CLOSED && exists(passage.overlay, key)) {
-        passage.overlay.erase(key);
+        fix_meter_split(writes.overlay, writes.context, *meter.after);
+    } else if (meter.after->status() == wire::METER_CLOSED && exists(writes.overlay, key)) {
+        writes.overlay.erase(key);
     }
     return kPass;
 }
 
 }  // namespace
 
-Verdict pass_ownership_door(Passage& passage) {
-    if (passage.context.has(Change::kAssetsSoldByOrder)) {
-        SANQUAN_TRY_PASS(guard_reserved_assets(passage));
+Verdict check_ownership_postcondition(WriteSet& writes) {
+    if (writes.context.has(Change::kAssetsSoldByOrder)) {
+        SANQUAN_TRY_PASS(guard_reserved_assets(writes));
     }
-    if (passage.context.has(Change::kMetersKeepTheirSplit)) {
-        SANQUAN_TRY_PASS(passage.each<tables::Meter>(keep_meter_split));
+    if (writes.context.has(Change::kMetersKeepTheirSplit)) {
+        SANQUAN_TRY_PASS(writes.each<tables::Meter>(keep_meter_split));
     }
-    SANQUAN_TRY_PASS(passage.each<tables::Asset>(guard_owners));
-    SANQUAN_TRY_PASS(passage.each<tables::Grant>(guard_revocation));
-    SANQUAN_TRY_PASS(passage.each<tables::Derivation>(guard_source_renewal));
-    return passage.each<tables::Agreement>(guard_sold_cooperation);
+    SANQUAN_TRY_PASS(writes.each<tables::Asset>(guard_owners));
+    SANQUAN_TRY_PASS(writes.each<tables::Grant>(guard_revocation));
+    SANQUAN_TRY_PASS(writes.each<tables::Derivation>(guard_source_renewal));
+    return writes.each<tables::Agreement>(guard_sold_cooperation);
 }
 
 }  // namespace sanquan::contracts

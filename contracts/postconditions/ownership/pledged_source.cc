@@ -19,14 +19,14 @@
 namespace sanquan::contracts {
 namespace {
 
-wire::SourceRecord load_source(const Passage& passage, std::string_view code) {
-    return load<wire::SourceRecord>(passage.overlay, keys::source(code))
+wire::SourceRecord load_source(const WriteSet& writes, std::string_view code) {
+    return load<wire::SourceRecord>(writes.overlay, keys::source(code))
         .value_or(wire::SourceRecord());
 }
 
-bool binds_signers(const Passage& passage, const wire::SourceRecord& source) {
-    return passage.context.time.value < source.pledged_until_ms() &&
-           !passage.context.signers.contains(source.buyer());
+bool binds_signers(const WriteSet& writes, const wire::SourceRecord& source) {
+    return writes.context.time.value < source.pledged_until_ms() &&
+           !writes.context.signers.contains(source.buyer());
 }
 
 Verdict source_pledged(std::string_view code, const wire::SourceRecord& source,
@@ -39,22 +39,22 @@ Verdict source_pledged(std::string_view code, const wire::SourceRecord& source,
 }
 
 // New content brings the verdicts on that content with it, and products inherit them.
-bool takes_on_verdicts(const Passage& passage, const Written<wire::AssetRecord>& asset) {
-    const auto was = with_all_verdicts(passage.before(), passage.context, asset.id, *asset.before);
-    const auto is = with_all_verdicts(passage.overlay, passage.context, asset.id, *asset.after);
+bool takes_on_verdicts(const WriteSet& writes, const Written<wire::AssetRecord>& asset) {
+    const auto was = with_all_verdicts(writes.before(), writes.context, asset.id, *asset.before);
+    const auto is = with_all_verdicts(writes.overlay, writes.context, asset.id, *asset.after);
     return is.level() > was.level() || (no_negative_review(asset.id, was).passed() &&
                                         no_negative_review(asset.id, is).refused());
 }
 
 // An empty `seller` means that the change concerns every product.
-void note_source_change(Passage& passage, std::string_view code, wire::SourceRecord source,
+void note_source_change(WriteSet& writes, std::string_view code, wire::SourceRecord source,
                         const std::string& seller) {
-    const std::uint64_t now = passage.context.time.value;
+    const std::uint64_t now = writes.context.time.value;
     source.set_number(source.number() + 1);
     source.set_earlier_ms(seller.empty() ? now : source.changed_ms());
     source.set_changed_ms(now);
     source.set_seller(seller);
-    store(passage.overlay, keys::source(code), source);
+    store(writes.overlay, keys::source(code), source);
 }
 
 bool promises_more(const ReadView& view, const std::string& old_grant,
@@ -85,68 +85,68 @@ bool asks_for_more(const ReadView& view, const std::string& old_grant,
 
 }  // namespace
 
-Verdict guard_source_state(Passage& passage, const Written<wire::AssetRecord>& asset) {
+Verdict guard_source_state(WriteSet& writes, const Written<wire::AssetRecord>& asset) {
     const bool has_new_content = asset.before->content() != asset.after->content();
     const bool owner_changes_status = asset.before->status() != asset.after->status() &&
-                                      share_of(*asset.before, passage.context.sender) > 0;
+                                      share_of(*asset.before, writes.context.sender) > 0;
     if (asset.before->stage() < wire::LICENSED || !(has_new_content || owner_changes_status)) {
         return kPass;
     }
-    const wire::SourceRecord source = load_source(passage, asset.id);
-    if (!binds_signers(passage, source)) {
+    const wire::SourceRecord source = load_source(writes, asset.id);
+    if (!binds_signers(writes, source)) {
         return kPass;
     }
     // An asset that rests for a while, for instance without a certificate, must not be ended meanwhile.
     const bool is_stopped = has_ended(asset.after->status()) ||
                             asset.after->open_objections() > asset.before->open_objections();
     const bool is_spoiled =
-        has_new_content && (certified(passage.overlay, passage.context, asset.id).refused() ||
-                            takes_on_verdicts(passage, asset));
+        has_new_content && (certified(writes.overlay, writes.context, asset.id).refused() ||
+                            takes_on_verdicts(writes, asset));
     const bool was_ended = has_ended(asset.before->status());
     return (is_stopped && !was_ended) || is_spoiled ? source_pledged(asset.id, source) : kPass;
 }
 
-Verdict guard_source_owners(Passage& passage, const Handover& handover) {
+Verdict guard_source_owners(WriteSet& writes, const Handover& handover) {
     if (handover.before.stage() < wire::LICENSED) {
         return kPass;
     }
-    wire::SourceRecord source = load_source(passage, handover.code);
+    wire::SourceRecord source = load_source(writes, handover.code);
     const int owners = handover.after.owners_size();
-    if (binds_signers(passage, source) && owners > handover.before.owners_size() &&
+    if (binds_signers(writes, source) && owners > handover.before.owners_size() &&
         owners > static_cast<int>(source.owners_max())) {
         return source_pledged(handover.code, source, {fact("owners_at_most", source.owners_max())});
     }
     // Whoever is about to buy a product of these sellers counts on their pledge.
-    if (!can_pledge(passage.overlay, passage.context, handover.after, handover.sellers)) {
-        note_source_change(passage, handover.code, std::move(source),
+    if (!can_pledge(writes.overlay, writes.context, handover.after, handover.sellers)) {
+        note_source_change(writes, handover.code, std::move(source),
                            handover.sellers.size() == 1 ? *handover.sellers.begin() : "");
     }
     return kPass;
 }
 
-Verdict guard_source_renewal(Passage& passage, const Written<wire::DerivationRecord>& derivation) {
+Verdict guard_source_renewal(WriteSet& writes, const Written<wire::DerivationRecord>& derivation) {
     if (!derivation.before || !derivation.after) {
         return kPass;
     }
-    const wire::SourceRecord source = load_source(passage, derivation.id);
+    const wire::SourceRecord source = load_source(writes, derivation.id);
     const int inputs = std::min(derivation.before->inputs_size(), derivation.after->inputs_size());
     for (int i = 0; i < inputs; ++i) {
         const std::string& was = derivation.before->inputs(i).grant();
         const std::string& is = derivation.after->inputs(i).grant();
-        if (was == is || !binds_signers(passage, source)) {
+        if (was == is || !binds_signers(writes, source)) {
             continue;
         }
         // Once the old grant has ended, any new one is better than none.
-        const std::uint64_t end = chain_end_ms(source_chain(passage.overlay, was));
-        if (passage.context.time.value < end &&
-            (chain_end_ms(source_chain(passage.overlay, is)) < end ||
-             asks_for_more(passage.overlay, was, is))) {
+        const std::uint64_t end = chain_end_ms(source_chain(writes.overlay, was));
+        if (writes.context.time.value < end &&
+            (chain_end_ms(source_chain(writes.overlay, is)) < end ||
+             asks_for_more(writes.overlay, was, is))) {
             return source_pledged(derivation.id, source,
                                   {fact("grant", "as long and as cheap as the present one")});
         }
-        renew_pledge(passage, was, is);
+        renew_pledge(writes, was, is);
     }
-    note_source_change(passage, derivation.id, source, "");
+    note_source_change(writes, derivation.id, source, "");
     return kPass;
 }
 

@@ -56,11 +56,11 @@ struct SourcePledge {
     std::uint32_t owners_max = 0;
 };
 
-void pledge_source(Passage& passage, const std::string& code, const SourcePledge& asked,
+void pledge_source(WriteSet& writes, const std::string& code, const SourcePledge& asked,
                    const std::string& buyer) {
     const Bytes key = keys::source(code);
-    auto source = load<wire::SourceRecord>(passage.overlay, key).value_or(wire::SourceRecord());
-    const std::uint64_t now = passage.context.time.value;
+    auto source = load<wire::SourceRecord>(writes.overlay, key).value_or(wire::SourceRecord());
+    const std::uint64_t now = writes.context.time.value;
     const bool was_pledged = now < source.pledged_until_ms();
     if (!was_pledged && asked.until_ms == 0) {
         return;
@@ -74,7 +74,7 @@ void pledge_source(Passage& passage, const std::string& code, const SourcePledge
         source.set_owners_max(asked.owners_max);
         source.set_pledged_ms(now);
     }
-    store(passage.overlay, key, source);
+    store(writes.overlay, key, source);
 }
 
 struct UsedSource {
@@ -109,22 +109,22 @@ int room_for_owners(const std::vector<UsedSource>& sources) {
 }
 
 // A seller may have agreed through a mandate. The buyer pledges nothing to itself.
-std::set<std::string> parties_to(const Passage& passage, const Handover& handover) {
+std::set<std::string> parties_to(const WriteSet& writes, const Handover& handover) {
     std::set<std::string> parties =
-        willing_sellers(passage.overlay, passage.context, handover.before, handover.sellers);
-    if (passage.operation
+        willing_sellers(writes.overlay, writes.context, handover.before, handover.sellers);
+    if (writes.operation
             .has_settle_order()) {  // those who signed the sale are bound, whoever settles it
-        const auto sale = peek_existing<tables::OrderSale>(
-            passage.overlay, passage.operation.settle_order().order());
+        const auto sale = peek_existing<tables::OrderSale>(writes.overlay,
+                                                           writes.operation.settle_order().order());
         parties.insert(sale->signers().begin(), sale->signers().end());
     } else {
-        parties.insert(passage.context.signers.begin(), passage.context.signers.end());
+        parties.insert(writes.context.signers.begin(), writes.context.signers.end());
     }
     parties.erase(handover.buyer);
     return parties;
 }
 
-bool is_bound(const Passage& passage, const wire::PledgeRecord& pledge,
+bool is_bound(const WriteSet& writes, const wire::PledgeRecord& pledge,
               const wire::GrantRecord& revoked) {
     const std::string& revoker = revoked.revoked_by();
     const auto is_seller = [&](const std::string& party) {
@@ -135,7 +135,7 @@ bool is_bound(const Passage& passage, const wire::PledgeRecord& pledge,
         (pledge.grantor_bound() && revoker == revoked.grantor())) {
         return true;
     }
-    const wire::AssetRecord asset = load_asset(passage.overlay, revoked.asset());
+    const wire::AssetRecord asset = load_asset(writes.overlay, revoked.asset());
     if (share_of(asset, revoker) == 0) {
         return false;
     }
@@ -143,71 +143,71 @@ bool is_bound(const Passage& passage, const wire::PledgeRecord& pledge,
     std::set<std::string> others;
     for (const wire::OwnershipShare& owner : asset.owners()) {
         const std::string& party = owner.organisation();
-        if (is_seller(party) || !passage.context.signers.contains(party)) {
+        if (is_seller(party) || !writes.context.signers.contains(party)) {
             others.insert(party);
         }
     }
-    return pledge.owners_bound() || can_pledge(passage.overlay, passage.context, asset, others);
+    return pledge.owners_bound() || can_pledge(writes.overlay, writes.context, asset, others);
 }
 
 }  // namespace
 
-void pledge_sources(Passage& passage, const Handover& handover) {
-    Overlay& overlay = passage.overlay;
+void pledge_sources(WriteSet& writes, const Handover& handover) {
+    Overlay& overlay = writes.overlay;
     const std::vector<UsedSource> sources = used_sources(overlay, handover.code);
     const int room = room_for_owners(sources);
-    Pledgers pledgers{parties_to(passage, handover)};
+    Pledgers pledgers{parties_to(writes, handover)};
     std::uint64_t first_end = std::numeric_limits<std::uint64_t>::max();
     for (const UsedSource& source : sources) {
         const std::vector<GrantLink> chain = source_chain(overlay, source.input.grant());
         const std::uint64_t end = chain_end_ms(chain);
         first_end = std::min(first_end, end);
-        pledgers.owners = can_pledge(overlay, passage.context, *source.record, pledgers.parties);
+        pledgers.owners = can_pledge(overlay, writes.context, *source.record, pledgers.parties);
         pledge_chain(overlay, chain, pledgers);
-        pledge_source(passage, source.input.asset(),
+        pledge_source(writes, source.input.asset(),
                       {pledgers.owners ? end : 0,
                        static_cast<std::uint32_t>(source.record->owners_size() + room)},
                       handover.buyer);
     }
-    passage.outcome.facts.push_back(fact("sources_until", TimeMs{first_end}));
+    writes.outcome.facts.push_back(fact("sources_until", TimeMs{first_end}));
 }
 
-void spare_products(Passage& passage, const std::string& id, const wire::GrantRecord& revoked) {
+void spare_products(WriteSet& writes, const std::string& id, const wire::GrantRecord& revoked) {
     if (revoked.right() != wire::OPERATION_MANAGEMENT) {
         return;
     }
-    auto pledge = load<wire::PledgeRecord>(passage.overlay, keys::pledge(id));
-    if (!pledge || !is_bound(passage, *pledge, revoked)) {
+    auto pledge = load<wire::PledgeRecord>(writes.overlay, keys::pledge(id));
+    if (!pledge || !is_bound(writes, *pledge, revoked)) {
         return;
     }
     pledge->set_spared(true);
-    store(passage.overlay, keys::pledge(id), *pledge);
-    if (passage.outcome.subject == id) {
-        passage.outcome.facts.push_back(
+    store(writes.overlay, keys::pledge(id), *pledge);
+    if (writes.outcome.subject == id) {
+        writes.outcome.facts.push_back(
             fact("products_go_on_until", TimeMs{revoked.valid_until_ms()}));
     }
 }
 
-Verdict end_sparing(Passage& passage, const std::string& id, const wire::GrantRecord& revoked) {
-    auto pledge = load<wire::PledgeRecord>(passage.overlay, keys::pledge(id));
+Verdict end_sparing(WriteSet& writes, const std::string& id, const wire::GrantRecord& revoked) {
+    auto pledge = load<wire::PledgeRecord>(writes.overlay, keys::pledge(id));
     if (!pledge || !pledge->spared()) {
         return kPass;
     }
-    if (is_bound(passage, *pledge, revoked)) {
+    if (is_bound(writes, *pledge, revoked)) {
         return refuse(Code::kGrantRevoked,
                       {fact("grant", id), fact("revoked_at", TimeMs{revoked.revoked_ms()}),
                        fact("products_go_on_until", TimeMs{revoked.valid_until_ms()})});
     }
     pledge->set_spared(false);
-    store(passage.overlay, keys::pledge(id), *pledge);
+    store(writes.overlay, keys::pledge(id), *pledge);
     return kPass;
 }
 
-void renew_pledge(Passage& passage, const std::string& old_grant, const std::string& new_grant) {
-    const auto old = peek<tables::GrantPledge>(passage.overlay, old_grant);
+void renew_pledge(WriteSet& writes, const std::string& old_grant, const std::string& new_grant) {
+    const auto old = peek<tables::GrantPledge>(writes.overlay, old_grant);
     const bool owners = old && old->owners_bound();
-    pledge_chain(passage.overlay, source_chain(passage.overlay, new_grant),
-                 {passage.context.signers, owners, /*all_grantors=*/owners});
+    pledge_chain(writes.overlay, source_chain(writes.overlay, new_grant),
+                 {writes.context.signers, owners, /*all_grantors=*/owners});
 }
 
 }  // namespace sanquan::contracts

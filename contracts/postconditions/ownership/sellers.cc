@@ -18,9 +18,9 @@ namespace sanquan::contracts {
 namespace {
 
 // The officer reads all trades and can stop them, so the post follows control. Empty if it stays where it is.
-std::string next_officer(const Passage& passage, const Handover& handover) {
+std::string next_officer(const WriteSet& writes, const Handover& handover) {
     const std::uint64_t majority =
-        parameter(passage.overlay, passage.context, Parameter::kOwnersMajority);
+        parameter(writes.overlay, writes.context, Parameter::kOwnersMajority);
     if (share_of(handover.before, handover.buyer) < majority &&
         share_of(handover.after, handover.buyer) >= majority) {
         return handover.buyer;
@@ -31,58 +31,58 @@ std::string next_officer(const Passage& passage, const Handover& handover) {
     const bool is_outgrown =
         handover.sellers.contains(officer) &&
         share_of(handover.after, officer) < largest.basis_points() &&
-        passage.context.signers.contains(largest.organisation()) &&
-        gives_up_rights(passage.overlay, passage.context, shares_sold_by(officer, handover));
+        writes.context.signers.contains(largest.organisation()) &&
+        gives_up_rights(writes.overlay, writes.context, shares_sold_by(officer, handover));
     return is_outgrown ? largest.organisation() : std::string();
 }
 
 }  // namespace
 
-void take_sellers_rights(Passage& passage, const Handover& handover) {
-    Overlay& overlay = passage.overlay;
+void take_sellers_rights(WriteSet& writes, const Handover& handover) {
+    Overlay& overlay = writes.overlay;
     std::uint64_t ended = 0;
     for (const std::string& seller : handover.sellers) {
         const SharesSold sold = shares_sold_by(seller, handover);
         if (!exists<tables::Right>(overlay, handover.code, seller) ||
-            !gives_up_rights(overlay, passage.context, sold)) {
+            !gives_up_rights(overlay, writes.context, sold)) {
             continue;
         }
         wire::SellerRecord record;
-        record.set_sold_ms(passage.context.time.value);
+        record.set_sold_ms(writes.context.time.value);
         store(overlay, keys::seller(handover.code, seller), record);
         if (sold.seller_after == 0) {
             continue;  // the contract has ended its grants
         }
         for (const std::string& id :
-             end_sellers_powers(overlay, passage.context, handover.code, seller)) {
-            spare_products(passage, id, *peek_term(overlay, id));
+             end_sellers_powers(overlay, writes.context, handover.code, seller)) {
+            spare_products(writes, id, *peek_term(overlay, id));
             ++ended;
         }
     }
     if (ended > 0) {
-        passage.outcome.facts.push_back(fact("grants_ended", ended));
+        writes.outcome.facts.push_back(fact("grants_ended", ended));
     }
 }
 
-void pass_officers_post(Passage& passage, const Handover& handover) {
+void pass_officers_post(WriteSet& writes, const Handover& handover) {
     const std::string& officer = handover.after.responsible_officer();
-    const std::string next = officer == handover.buyer ? "" : next_officer(passage, handover);
+    const std::string next = officer == handover.buyer ? "" : next_officer(writes, handover);
     if (next.empty()) {
         return;
     }
-    if (const Bytes named = keys::named_officer(handover.code); exists(passage.overlay, named)) {
-        passage.overlay.erase(named);  // whoever the sellers named must not step in later
+    if (const Bytes named = keys::named_officer(handover.code); exists(writes.overlay, named)) {
+        writes.overlay.erase(named);  // whoever the sellers named must not step in later
     }
     if (!officer.empty()) {
-        wire::AssetRecord asset = load_asset(passage.overlay, handover.code);
+        wire::AssetRecord asset = load_asset(writes.overlay, handover.code);
         asset.set_responsible_officer(next);
-        store(passage.overlay, keys::asset(handover.code), asset);
-        passage.outcome.facts.push_back(fact("responsible_officer", next));
+        store(writes.overlay, keys::asset(handover.code), asset);
+        writes.outcome.facts.push_back(fact("responsible_officer", next));
     }
 }
 
 // The share of revenue now goes to the owners, so the former seller can neither waive it nor cut it short.
-Verdict guard_sold_cooperation(Passage& passage, const Written<wire::AgreementRecord>& agreement) {
+Verdict guard_sold_cooperation(WriteSet& writes, const Written<wire::AgreementRecord>& agreement) {
     if (!agreement.before || !agreement.after) {
         return kPass;
     }
@@ -92,10 +92,10 @@ Verdict guard_sold_cooperation(Passage& passage, const Written<wire::AgreementRe
                         (after.status() != agreement.before->status() &&
                          after.status() != wire::AGREEMENT_IN_FORCE);
     if (licence == nullptr || licence->grant().empty() || !is_cut ||
-        !passage.context.signers.contains(licence->seller()) ||
-        !has_former_seller(passage.overlay, licence->grant()) ||
-        require_owner_signatures(passage.overlay, passage.context,
-                                 load_asset(passage.overlay, licence->asset()))
+        !writes.context.signers.contains(licence->seller()) ||
+        !has_former_seller(writes.overlay, licence->grant()) ||
+        require_owner_signatures(writes.overlay, writes.context,
+                                 load_asset(writes.overlay, licence->asset()))
             .passed()) {
         return kPass;
     }

@@ -25,10 +25,10 @@ constexpr int kHandoverPayeesMax = 192;
 constexpr std::uint64_t kHandoverKeptMs = 3'660ULL * 86'400'000;
 
 // SECURITY: a small owner counts only while it operates. Otherwise it could fill the record by passing a share to and fro.
-bool leaves_subscribers(const Passage& passage, const Handover& handover,
+bool leaves_subscribers(const WriteSet& writes, const Handover& handover,
                         const std::string& seller) {
-    const ReadView& before = passage.before();
-    if (!gives_up_rights(before, passage.context, shares_sold_by(seller, handover))) {
+    const ReadView& before = writes.before();
+    if (!gives_up_rights(before, writes.context, shares_sold_by(seller, handover))) {
         return false;
     }
     const auto held = or_blank(peek<tables::Right>(before, handover.code, seller));
@@ -37,20 +37,20 @@ bool leaves_subscribers(const Passage& passage, const Handover& handover,
                const auto grant = peek_term(before, id);
                return grant->right() == wire::OPERATION_MANAGEMENT && grant->parent().empty() &&
                       grant->revoked_ms() == 0 &&
-                      passage.context.time.value < grant->valid_until_ms();
+                      writes.context.time.value < grant->valid_until_ms();
            });
 }
 
-bool passes_control(const Passage& passage, const Handover& handover) {
+bool passes_control(const WriteSet& writes, const Handover& handover) {
     const std::uint64_t majority =
-        parameter(passage.overlay, passage.context, Parameter::kOwnersMajority);
+        parameter(writes.overlay, writes.context, Parameter::kOwnersMajority);
     return largest_owner(handover.before) != largest_owner(handover.after) ||
            (share_of(handover.before, handover.buyer) < majority &&
             share_of(handover.after, handover.buyer) >= majority);
 }
 
-Verdict append_handover(Passage& passage, const std::string& code, wire::SeriesHandover latest) {
-    const auto earlier = or_blank(peek<tables::Succession>(passage.overlay, code));
+Verdict append_handover(WriteSet& writes, const std::string& code, wire::SeriesHandover latest) {
+    const auto earlier = or_blank(peek<tables::Succession>(writes.overlay, code));
     wire::SuccessionRecord record;
     for (const wire::SeriesHandover& one : earlier->handovers()) {
         if (latest.time_ms() - one.time_ms() < kHandoverKeptMs) {
@@ -68,39 +68,39 @@ Verdict append_handover(Passage& passage, const std::string& code, wire::SeriesH
             Code::kTooManyHandovers, {fact("asset", code)},
             {fact("not_before", TimeMs{record.handovers(0).time_ms() + kHandoverKeptMs})});
     }
-    store(passage.overlay, keys::succession(code), record);
+    store(writes.overlay, keys::succession(code), record);
     return kPass;
 }
 
 }  // namespace
 
-Verdict pass_subscribers_on(Passage& passage, const Handover& handover) {
-    const ReadView& view = passage.overlay;
+Verdict pass_subscribers_on(WriteSet& writes, const Handover& handover) {
+    const ReadView& view = writes.overlay;
     const std::string& code = handover.code;
-    if (!passage.context.has(Change::kSubscribersFollowSeries) ||
+    if (!writes.context.has(Change::kSubscribersFollowSeries) ||
         !(is_live_data(view, code) || exists<tables::Series>(view, code))) {
         return kPass;
     }
-    note_series_owners(passage.overlay, passage.context, code, handover.before, handover.after);
+    note_series_owners(writes.overlay, writes.context, code, handover.before, handover.after);
     wire::SeriesHandover record;
     for (const std::string& seller : handover.sellers) {
-        if (leaves_subscribers(passage, handover, seller)) {
+        if (leaves_subscribers(writes, handover, seller)) {
             record.add_left(seller);
         }
     }
-    if (record.left().empty() && !passes_control(passage, handover)) {
+    if (record.left().empty() && !passes_control(writes, handover)) {
         return kPass;
     }
-    record.set_time_ms(passage.context.time.value);
+    record.set_time_ms(writes.context.time.value);
     record.set_heir(largest_owner(handover.after));
     *record.mutable_before() = handover.before.owners();
-    *record.mutable_split() = split_of(view, passage.context, {code});
+    *record.mutable_split() = split_of(view, writes.context, {code});
     *record.mutable_split()->mutable_owners() = handover.after.owners();
     record.set_editions(edition_count(view, code));
     if (is_live_data(view, code)) {
-        passage.outcome.facts.push_back(fact("subscribers_follow", record.heir()));
+        writes.outcome.facts.push_back(fact("subscribers_follow", record.heir()));
     }
-    return append_handover(passage, code, std::move(record));
+    return append_handover(writes, code, std::move(record));
 }
 
 }  // namespace sanquan::contracts

@@ -10,24 +10,24 @@
 
 namespace sanquan::contracts::payment {
 
-void count_open_meter(Passage& passage, const Written<wire::MeterRecord>& meter) {
+void count_open_meter(WriteSet& writes, const Written<wire::MeterRecord>& meter) {
     const bool is_open = meter.after->status() == wire::METER_OPEN;
     if ((meter.before && is_open) ||
-        !is_running(deposit_status(passage.overlay, meter.after->order()))) {
+        !is_running(deposit_status(writes.overlay, meter.after->order()))) {
         return;
     }
-    wire::DepositRecord deposit = *find_deposit(passage.overlay, meter.after->order());
+    wire::DepositRecord deposit = *find_deposit(writes.overlay, meter.after->order());
     deposit.set_open_meters(is_open ? deposit.open_meters() + 1 : deposit.open_meters() - 1);
-    store(passage.overlay, keys::deposit(meter.after->order()), deposit);
+    store(writes.overlay, keys::deposit(meter.after->order()), deposit);
 }
 
-Verdict enter_draw_in_agreement(Passage& passage, const Written<wire::DepositRecord>& deposit) {
-    const auto link = peek<tables::OrderAgreement>(passage.overlay, deposit.id);
+Verdict enter_draw_in_agreement(WriteSet& writes, const Written<wire::DepositRecord>& deposit) {
+    const auto link = peek<tables::OrderAgreement>(writes.overlay, deposit.id);
     if (!link || !deposit.before ||
         deposit.before->drawn().amount() == deposit.after->drawn().amount()) {
         return kPass;
     }
-    wire::AgreementRecord agreement = find_agreement(passage.overlay, link->subject()).record;
+    wire::AgreementRecord agreement = find_agreement(writes.overlay, link->subject()).record;
     for (int i = 0; i < deposit.after->paid_size(); ++i) {
         const wire::SettlementPart& part = deposit.after->paid(i);
         const Amount earlier = i < deposit.before->paid_size()
@@ -38,7 +38,7 @@ Verdict enter_draw_in_agreement(Passage& passage, const Written<wire::DepositRec
         SANQUAN_TRY_PASS(
             add_to_total(*entry.mutable_paid(), *Amount::decode(part.amount())->minus(earlier)));
     }
-    store(passage.overlay, keys::agreement(agreement.id()), agreement);
+    store(writes.overlay, keys::agreement(agreement.id()), agreement);
     return kPass;
 }
 

@@ -21,25 +21,25 @@ namespace {
 constexpr int kListedObjectionsMax = 64;
 
 // The order keeps its acceptance deadline, because the licence that the delivery reserved is measured from it.
-void give_time_to_complain(Passage& passage, const wire::OrderRecord& order) {
-    const Context& context = passage.context;
+void give_time_to_complain(WriteSet& writes, const wire::OrderRecord& order) {
+    const Context& context = writes.context;
     const std::uint64_t by_rule =
-        context.time.value + parameter(passage.overlay, context, Parameter::kAcceptanceMsMin);
+        context.time.value + parameter(writes.overlay, context, Parameter::kAcceptanceMsMin);
     const TimeMs least = reach_working_day(
-        passage.overlay, context, TimeMs{std::max(by_rule, order.acceptance_deadline_ms())});
+        writes.overlay, context, TimeMs{std::max(by_rule, order.acceptance_deadline_ms())});
     // The signature under an agreement is also its acceptance.
     if (order.acceptance_deadline_ms() >= least.value ||
-        exists<tables::OrderAgreement>(passage.overlay, order.id())) {
+        exists<tables::OrderAgreement>(writes.overlay, order.id())) {
         return;
     }
     wire::ComplaintTimeRecord record;
     record.set_until_ms(least.value);
-    store(passage.overlay, keys::complaint_time(order.id()), record);
-    passage.outcome.facts.push_back(fact("complaint_deadline", least));
+    store(writes.overlay, keys::complaint_time(order.id()), record);
+    writes.outcome.facts.push_back(fact("complaint_deadline", least));
 }
 
-Verdict require_no_hold(const Passage& passage, const wire::OrderRecord& order) {
-    const auto hold = price_hold(passage.before(), passage.context, order);
+Verdict require_no_hold(const WriteSet& writes, const wire::OrderRecord& order) {
+    const auto hold = price_hold(writes.before(), writes.context, order);
     if (!hold) {
         return kPass;
     }
@@ -58,22 +58,22 @@ Verdict require_no_hold(const Passage& passage, const wire::OrderRecord& order) 
 
 }  // namespace
 
-Verdict guard_escrow(Passage& passage, const Written<wire::OrderRecord>& order) {
+Verdict guard_escrow(WriteSet& writes, const Written<wire::OrderRecord>& order) {
     if (!order.before || !order.before->has_price()) {
         return kPass;
     }
     if (order.after->status() == wire::DELIVERED) {
-        give_time_to_complain(passage, *order.after);
+        give_time_to_complain(writes, *order.after);
     }
-    return order.after->status() == wire::SETTLED ? require_no_hold(passage, *order.before) : kPass;
+    return order.after->status() == wire::SETTLED ? require_no_hold(writes, *order.before) : kPass;
 }
 
-Verdict note_objection(Passage& passage, const Written<wire::ObjectionRecord>& objection) {
+Verdict note_objection(WriteSet& writes, const Written<wire::ObjectionRecord>& objection) {
     const std::size_t slash = objection.id.find('/');
     const Bytes key = keys::holds(objection.id.substr(0, slash));
     const std::string objector(objection.id.substr(slash + 1));
     const auto& after = objection.after;
-    auto record = load<wire::HoldsRecord>(passage.overlay, key).value_or(wire::HoldsRecord());
+    auto record = load<wire::HoldsRecord>(writes.overlay, key).value_or(wire::HoldsRecord());
     auto& list = *record.mutable_objections();
     list.erase(std::remove_if(list.begin(), list.end(),
                               [&](const auto& open) { return open.objector() == objector; }),
@@ -89,9 +89,9 @@ Verdict note_objection(Passage& passage, const Written<wire::ObjectionRecord>& o
         open.set_upheld(is_upheld);
     }
     if (!list.empty()) {
-        store(passage.overlay, key, record);
-    } else if (exists(passage.overlay, key)) {
-        passage.overlay.erase(key);
+        store(writes.overlay, key, record);
+    } else if (exists(writes.overlay, key)) {
+        writes.overlay.erase(key);
     }
     return kPass;
 }

@@ -31,15 +31,15 @@ void add_pending_cuts(wire::FormerPeriodsRecord& record, const ParameterInfo& en
 
 }  // namespace
 
-Verdict note_parameter(Passage& passage, const Written<wire::ParameterRecord>& parameter) {
-    const Context& context = passage.context;
+Verdict note_parameter(WriteSet& writes, const Written<wire::ParameterRecord>& parameter) {
+    const Context& context = writes.context;
     const auto known = find_parameter(parameter.id, context.rules);
     if (!known || !parameter.id.ends_with("_periods")) {
         return kPass;
     }
     const Bytes key = keys::former_periods();
     auto record =
-        load<wire::FormerPeriodsRecord>(passage.overlay, key).value_or(wire::FormerPeriodsRecord());
+        load<wire::FormerPeriodsRecord>(writes.overlay, key).value_or(wire::FormerPeriodsRecord());
     auto& periods = *record.mutable_periods();
     // The proposal may have withdrawn a pending change, or put another one before it.
     periods.erase(std::remove_if(periods.begin(), periods.end(),
@@ -53,34 +53,34 @@ Verdict note_parameter(Passage& passage, const Written<wire::ParameterRecord>& p
     }
     periods.DeleteSubrange(0, std::max(0, periods.size() - kFormerPeriodsMax));
     if (!periods.empty()) {
-        store(passage.overlay, key, record);
-    } else if (exists(passage.overlay, key)) {
-        passage.overlay.erase(key);
+        store(writes.overlay, key, record);
+    } else if (exists(writes.overlay, key)) {
+        writes.overlay.erase(key);
     }
     return kPass;
 }
 
-void date_former_periods(Passage& passage) {
+void date_former_periods(WriteSet& writes) {
     const auto lacks_time = [&](const wire::FormerPeriod& former) {
-        return former.until_ms() == 0 && former.activation_height() <= passage.context.height.value;
+        return former.until_ms() == 0 && former.activation_height() <= writes.context.height.value;
     };
     static const Bytes kKey = keys::former_periods();
     // A period that this block lowers comes into force in a later one, so it needs no time yet.
-    if (!passage.once_a_block(&RuleBook::DoorSettings::has_former_periods,
-                              [&] { return exists(passage.overlay, kKey); })) {
+    if (!writes.once_a_block(&RuleBook::PostconditionSettings::has_former_periods,
+                             [&] { return exists(writes.overlay, kKey); })) {
         return;
     }
-    const auto stored = peek<wire::FormerPeriodsRecord>(passage.overlay, kKey);
+    const auto stored = peek<wire::FormerPeriodsRecord>(writes.overlay, kKey);
     if (!stored || std::none_of(stored->periods().begin(), stored->periods().end(), lacks_time)) {
         return;
     }
     wire::FormerPeriodsRecord record = *stored;
     for (wire::FormerPeriod& former : *record.mutable_periods()) {
         if (lacks_time(former)) {
-            former.set_until_ms(passage.context.time.value);
+            former.set_until_ms(writes.context.time.value);
         }
     }
-    store(passage.overlay, kKey, record);
+    store(writes.overlay, kKey, record);
 }
 
 }  // namespace sanquan::contracts::payment

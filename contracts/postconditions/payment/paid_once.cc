@@ -7,9 +7,9 @@ namespace sanquan::contracts::payment {
 namespace {
 
 template <typename Table>
-bool wrote_to(Passage& passage) {
+bool wrote_to(WriteSet& writes) {
     bool wrote = false;
-    const Verdict verdict = passage.each<Table>([&](Passage&, const auto&) -> Verdict {
+    const Verdict verdict = writes.each<Table>([&](WriteSet&, const auto&) -> Verdict {
         wrote = true;
         return kPass;
     });
@@ -18,15 +18,15 @@ bool wrote_to(Passage& passage) {
 
 }  // namespace
 
-Verdict require_paid_once(Passage& passage) {
+Verdict require_paid_once(WriteSet& writes) {
     // Programs written for earlier rules send paid uses without a reference.
-    if (passage.operation.has_record_use() || !wrote_to<tables::Balance>(passage) ||
-        wrote_to<tables::Reference>(passage)) {
+    if (writes.operation.has_record_use() || !wrote_to<tables::Balance>(writes) ||
+        wrote_to<tables::Reference>(writes)) {
         return kPass;
     }
     // A line is credited once, a payout ends once, and a correction is made and overruled once.
-    if (wrote_to<tables::BankLine>(passage) || wrote_to<tables::Payout>(passage) ||
-        wrote_to<tables::Correction>(passage)) {
+    if (wrote_to<tables::BankLine>(writes) || wrote_to<tables::Payout>(writes) ||
+        wrote_to<tables::Correction>(writes)) {
         return kPass;
     }
     return refuse(Code::kPaymentRepeatable, {fact("reference", "none")},

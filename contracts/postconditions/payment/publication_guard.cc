@@ -10,30 +10,30 @@
 namespace sanquan::contracts::payment {
 namespace {
 
-Verdict guard_publication(Passage& passage, const std::string& code, ByteView sample) {
-    note_waivers(passage.overlay, passage.context, code, sample);
-    return require_least_prices_waived(passage.overlay, passage.context, code, sample);
+Verdict guard_publication(WriteSet& writes, const std::string& code, ByteView sample) {
+    note_waivers(writes.overlay, writes.context, code, sample);
+    return require_minimum_prices_waived(writes.overlay, writes.context, code, sample);
 }
 
 }  // namespace
 
-Verdict guard_open_channel(Passage& passage, const Written<wire::ChannelRecord>& channel) {
+Verdict guard_open_channel(WriteSet& writes, const Written<wire::ChannelRecord>& channel) {
     if (!channel.after || channel.after->channel() != wire::CHANNEL_OPEN) {
         return kPass;
     }
     const std::string code(channel.id);
-    SANQUAN_TRY_PASS(require_pact_allows_gift(passage.overlay, passage.context, code));
-    return guard_publication(passage, code, {});
+    SANQUAN_TRY_PASS(require_pact_allows_gift(writes.overlay, writes.context, code));
+    return guard_publication(writes, code, {});
 }
 
-Verdict guard_sample(Passage& passage, const Written<wire::StatementRecord>& statement) {
+Verdict guard_sample(WriteSet& writes, const Written<wire::StatementRecord>& statement) {
     if (statement.before || !statement.after) {
         return kPass;
     }
     const wire::MakeStatement& terms = statement.after->terms();
     const std::string& code = statement.after->asset();
     return terms.form() == "sample-consent" && !code.empty() && !terms.evidence().empty()
-               ? guard_publication(passage, code, terms.evidence())
+               ? guard_publication(writes, code, terms.evidence())
                : kPass;
 }
 

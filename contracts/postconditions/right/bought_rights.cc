@@ -18,7 +18,7 @@
 #include "ledger/model/asset_code.h"
 #include "ledger/model/right_keys.h"
 
-namespace sanquan::contracts::right_door {
+namespace sanquan::contracts::right_postcondition {
 namespace {
 
 // Whether the grant has lost anything but time at its end.
@@ -37,17 +37,15 @@ bool may_end_by_notice(const ReadView& view, const wire::GrantRecord& licence) {
 }
 
 // A renewal that moves forward keeps the length of its paid term.
-bool moves_with_its_term(const Passage& passage, const wire::GrantRecord& before,
+bool moves_with_its_term(const WriteSet& writes, const wire::GrantRecord& before,
                          const wire::GrantRecord& after) {
-    return passage.context.has(Change::kOrdersHaveAccounts) && !before.order().empty() &&
-           before.valid_until_ms() -
-                   holding_record(passage.before(), before.order())->begins_ms() ==
-               after.valid_until_ms() -
-                   holding_record(passage.overlay, before.order())->begins_ms();
+    return writes.context.has(Change::kOrdersHaveAccounts) && !before.order().empty() &&
+           before.valid_until_ms() - holding_record(writes.before(), before.order())->begins_ms() ==
+               after.valid_until_ms() - holding_record(writes.overlay, before.order())->begins_ms();
 }
 
 // An office that sold the licence, or earned from it, is a party like any other.
-bool is_office_without_stake(const ReadView& view, const Context& context,
+bool is_disinterested_office(const ReadView& view, const Context& context,
                              const wire::GrantRecord& licence) {
     const std::string& sender = context.sender;
     constexpr std::array kOffices = {wire::INFORMATISATION_AUTHORITY, wire::SECRECY_AUTHORITY,
@@ -61,17 +59,17 @@ bool is_office_without_stake(const ReadView& view, const Context& context,
 }
 
 // A sale ends the rights of those who leave the owners, and a majority or a broker may sign it for them.
-bool holder_sold_out(const Passage& passage, const wire::GrantRecord& licence) {
-    return share_of(*peek_asset(passage.before(), licence.asset()), licence.holder()) >
-           share_of(*peek_asset(passage.overlay, licence.asset()), licence.holder());
+bool holder_sold_out(const WriteSet& writes, const wire::GrantRecord& licence) {
+    return share_of(*peek_asset(writes.before(), licence.asset()), licence.holder()) >
+           share_of(*peek_asset(writes.overlay, licence.asset()), licence.holder());
 }
 
 }  // namespace
 
-Verdict guard_changed_grant(Passage& passage, const Written<wire::GrantRecord>& written) {
+Verdict guard_changed_grant(WriteSet& writes, const Written<wire::GrantRecord>& written) {
     const wire::GrantRecord& before = *written.before;
-    const Context& context = passage.context;
-    const ReadView& view = passage.overlay;
+    const Context& context = writes.context;
+    const ReadView& view = writes.overlay;
     if (context.signers.contains(before.holder()) || !is_paid(view, context, written.id, before) ||
         deposit_status(view, before.order()) == wire::DEPOSIT_RETURNED) {
         return kPass;
@@ -79,9 +77,9 @@ Verdict guard_changed_grant(Passage& passage, const Written<wire::GrantRecord>& 
     const bool is_narrowed =
         !written.after || loses_scope(before, *written.after) ||
         (written.after->valid_until_ms() < before.valid_until_ms() &&
-         !may_end_by_notice(view, before) && !moves_with_its_term(passage, before, *written.after));
-    if (!is_narrowed || is_office_without_stake(view, context, before) ||
-        holder_sold_out(passage, before)) {
+         !may_end_by_notice(view, before) && !moves_with_its_term(writes, before, *written.after));
+    if (!is_narrowed || is_disinterested_office(view, context, before) ||
+        holder_sold_out(writes, before)) {
         return kPass;
     }
     return refuse(Code::kNotRevoker, {fact("sender", context.sender)},
@@ -89,9 +87,9 @@ Verdict guard_changed_grant(Passage& passage, const Written<wire::GrantRecord>& 
 }
 
 // Open data is everybody's, which would leave nothing of an exclusive licence.
-Verdict guard_channel(Passage& passage, const Written<wire::ChannelRecord>& channel) {
-    const ReadView& view = passage.overlay;
-    const Context& context = passage.context;
+Verdict guard_channel(WriteSet& writes, const Written<wire::ChannelRecord>& channel) {
+    const ReadView& view = writes.overlay;
+    const Context& context = writes.context;
     const auto index = peek<tables::Grants>(view, channel.id);
     if (!channel.after || channel.after->channel() != wire::CHANNEL_OPEN || !index) {
         return kPass;
@@ -114,14 +112,14 @@ Verdict guard_channel(Passage& passage, const Written<wire::ChannelRecord>& chan
 }
 
 // Narrowing access protects data, so it is never refused. The record keeps it from reaching those who have paid.
-Verdict note_narrowed_access(Passage& passage, const Written<wire::DatasetRecord>& dataset) {
+Verdict note_narrowed_access(WriteSet& writes, const Written<wire::DatasetRecord>& dataset) {
     if (dataset.before && dataset.after && dataset.before->dataset().access() == wire::PUBLIC &&
         dataset.after->dataset().access() != wire::PUBLIC) {
         wire::WasPublicRecord record;
-        record.set_until_ms(passage.context.time.value);
-        store(passage.overlay, keys::was_public(dataset.id), record);
+        record.set_until_ms(writes.context.time.value);
+        store(writes.overlay, keys::was_public(dataset.id), record);
     }
     return kPass;
 }
 
-}  // namespace sanquan::contracts::right_door
+}  // namespace sanquan::contracts::right_postcondition

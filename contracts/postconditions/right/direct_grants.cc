@@ -13,7 +13,7 @@
 #include "ledger/codec/state_right.pb.h"
 #include "ledger/model/right_keys.h"
 
-namespace sanquan::contracts::right_door {
+namespace sanquan::contracts::right_postcondition {
 namespace {
 
 // A product's licences share one limit. As with a delivery, the uses are set aside so that nobody else can spend them.
@@ -41,26 +41,26 @@ Verdict reserve_contributed_uses(Overlay& overlay, std::string_view id,
 }
 
 // Shares name no price, so the licence that pays for them is worth its valuation. Without one, it is a barter.
-Verdict check_contributed(Passage& passage, const Written<wire::GrantRecord>& grant,
+Verdict check_contributed(WriteSet& writes, const Written<wire::GrantRecord>& grant,
                           Licensing licensing) {
-    const auto valued = peek<tables::Contribution>(passage.overlay,
-                                                   passage.operation.transfer_shares().valuation());
+    const auto valued =
+        peek<tables::Contribution>(writes.overlay, writes.operation.transfer_shares().valuation());
     licensing.mode = valued ? wire::TRADE_MODE : wire::EXCHANGE_MODE;
     licensing.price = valued ? valued->value() : wire::Money();
-    SANQUAN_TRY_PASS(check_licensing(licensing, {"list", "order", "deliver"}, passage.operation,
-                                     passage.context, passage.overlay));
-    return reserve_contributed_uses(passage.overlay, grant.id, *grant.after);
+    SANQUAN_TRY_PASS(check_licensing(licensing, {"list", "order", "deliver"}, writes.operation,
+                                     writes.context, writes.overlay));
+    return reserve_contributed_uses(writes.overlay, grant.id, *grant.after);
 }
 
 }  // namespace
 
-Verdict guard_new_grant(Passage& passage, const Written<wire::GrantRecord>& written) {
+Verdict guard_new_grant(WriteSet& writes, const Written<wire::GrantRecord>& written) {
     const wire::GrantRecord& grant = *written.after;
     if (!grant.order().empty()) {
         return kPass;  // guard_ordered_right has judged it
     }
-    const Context& context = passage.context;
-    const ReadView& view = passage.overlay;
+    const Context& context = writes.context;
+    const ReadView& view = writes.overlay;
     const bool is_contributed = exists<tables::InKind>(view, written.id);
     if (is_contributed || has_operand(grant.constraints(), "payAmount")) {
         const TimeMs from = std::max(context.time, TimeMs{grant.valid_from_ms()});
@@ -72,7 +72,7 @@ Verdict guard_new_grant(Passage& passage, const Written<wire::GrantRecord>& writ
                         .buyer = grant.holder(),
                         .purposes = named_purposes(grant.constraints())};
     if (is_contributed) {
-        SANQUAN_TRY_PASS(check_contributed(passage, written, licensing));
+        SANQUAN_TRY_PASS(check_contributed(writes, written, licensing));
     }
     if (const auto fee = least_payment(grant.constraints())) {
         SANQUAN_TRY_PASS(require_currency(view, fee->currency()));
@@ -83,8 +83,8 @@ Verdict guard_new_grant(Passage& passage, const Written<wire::GrantRecord>& writ
         // An unpaid operator only prepares the data for the market, and an owner has the data already.
         return kPass;
     }
-    return check_licensing(licensing, {"list", "order", "deliver"}, passage.operation, context,
+    return check_licensing(licensing, {"list", "order", "deliver"}, writes.operation, context,
                            view);
 }
 
-}  // namespace sanquan::contracts::right_door
+}  // namespace sanquan::contracts::right_postcondition

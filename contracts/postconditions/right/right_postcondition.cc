@@ -1,22 +1,22 @@
-// The door "A right is given or used". Orders, grants, agreements, contributions and uses all pass the same guards.
+// The postcondition "A right is given or used". Orders, grants, agreements, contributions and uses all pass the same guards.
 #include "contracts/core/explain.h"
-#include "contracts/postconditions/doors.h"
+#include "contracts/postconditions/postconditions.h"
 #include "contracts/postconditions/right/guards.h"
 
 namespace sanquan::contracts {
 
-Verdict pass_right_door(Passage& passage) {
-    const auto guard_grant = [](Passage& through, const Written<wire::GrantRecord>& grant) {
-        return grant.before ? right_door::guard_changed_grant(through, grant)
-                            : right_door::guard_new_grant(through, grant);
+Verdict check_right_postcondition(WriteSet& writes) {
+    const auto guard_grant = [](WriteSet& same, const Written<wire::GrantRecord>& grant) {
+        return grant.before ? right_postcondition::guard_changed_grant(same, grant)
+                            : right_postcondition::guard_new_grant(same, grant);
     };
-    SANQUAN_TRY_PASS(passage.each<tables::Listing>(right_door::guard_listing));
-    SANQUAN_TRY_PASS(passage.each<tables::Order>(right_door::guard_ordered_right));
-    SANQUAN_TRY_PASS(passage.each<tables::Grant>(guard_grant));
-    SANQUAN_TRY_PASS(passage.each<tables::Use>(right_door::guard_use));
-    SANQUAN_TRY_PASS(passage.each<tables::Meter>(right_door::guard_meter));
-    SANQUAN_TRY_PASS(passage.each<tables::Channel>(right_door::guard_channel));
-    return passage.each<tables::Dataset>(right_door::note_narrowed_access);
+    SANQUAN_TRY_PASS(writes.each<tables::Listing>(right_postcondition::guard_listing));
+    SANQUAN_TRY_PASS(writes.each<tables::Order>(right_postcondition::guard_ordered_right));
+    SANQUAN_TRY_PASS(writes.each<tables::Grant>(guard_grant));
+    SANQUAN_TRY_PASS(writes.each<tables::Use>(right_postcondition::guard_use));
+    SANQUAN_TRY_PASS(writes.each<tables::Meter>(right_postcondition::guard_meter));
+    SANQUAN_TRY_PASS(writes.each<tables::Channel>(right_postcondition::guard_channel));
+    return writes.each<tables::Dataset>(right_postcondition::note_narrowed_access);
 }
 
 }  // namespace sanquan::contracts

@@ -18,7 +18,7 @@
 #include "contracts/rights/revenue/revenue_terms.h"
 #include "contracts/rights/revenue/use_payment.h"
 
-namespace sanquan::contracts::right_door {
+namespace sanquan::contracts::right_postcondition {
 namespace {
 
 // One use, with the right under which it is made.
@@ -51,15 +51,15 @@ Licensing licensing_of_use(const Use& use, const std::string& seller, const std:
     return licensing;
 }
 
-Verdict check_use_as_sale(const Passage& passage, const Use& use, const wire::Money& paid) {
-    const ReadView& view = passage.overlay;
+Verdict check_use_as_sale(const WriteSet& writes, const Use& use, const wire::Money& paid) {
+    const ReadView& view = writes.overlay;
     // The fee of a bought licence was judged with the purchase. Asking again would let the seller take the licence back.
-    const wire::Money each = per_payee(use.stated, use.chain, passage.context).paid();
-    if (pays_agreed_fee(view, passage.context, use.chain.front(), each)) {
+    const wire::Money each = per_payee(use.stated, use.chain, writes.context).paid();
+    if (pays_agreed_fee(view, writes.context, use.chain.front(), each)) {
         return kPass;
     }
     SANQUAN_TRY_PASS(
-        require_channel_allows(view, passage.context, use.grant.asset(), Consideration::kMoney));
+        require_channel_allows(view, writes.context, use.grant.asset(), Consideration::kMoney));
     Licensing licensing = licensing_of_use(use, seller_of_use(view, use.grant), use.grant.holder());
     licensing.mode = wire::TRADE_MODE;
     licensing.price = paid;
@@ -67,8 +67,7 @@ Verdict check_use_as_sale(const Passage& passage, const Use& use, const wire::Mo
     if (!licensing.order.empty()) {
         licensing.listing = peek_existing<tables::Order>(view, licensing.order)->listing();
     }
-    return check_licensing(licensing, {"order", "deliver"}, passage.operation, passage.context,
-                           view);
+    return check_licensing(licensing, {"order", "deliver"}, writes.operation, writes.context, view);
 }
 
 // A delegate that pays an operator for a use is that operator's customer. A licence met the minimum price when it was
@@ -79,9 +78,10 @@ Verdict check_delegates_price(const ReadView& view, const Use& use) {
     }
     const Payout payout = payout_of(use.stated.paid(), use.chain, view);
     const bool pays_owners_only = payout.sellers.size() == 1 && payout.sellers.contains("");
-    return pays_owners_only ? kPass
-                            : require_least_price(stakes_in(view, payout.asset, payout.grant),
-                                                  use.stated.paid());
+    return pays_owners_only
+               ? kPass
+               : require_minimum_price(royalty_sources_of(view, payout.asset, payout.grant),
+                                       use.stated.paid());
 }
 
 bool is_based_outside(const ReadView& view, const std::string& organisation) {
@@ -89,8 +89,8 @@ bool is_based_outside(const ReadView& view, const std::string& organisation) {
     return record && policy::is_outside_mainland(record->region());
 }
 
-Verdict check_use_as_export(const Passage& passage, const Use& use) {
-    const ReadView& view = passage.overlay;
+Verdict check_use_as_export(const WriteSet& writes, const Use& use) {
+    const ReadView& view = writes.overlay;
     const std::string& holder = use.grant.holder();
     const std::string& recipient = use.stated.recipient().empty() ? holder : use.stated.recipient();
     const bool holder_is_outside = is_based_outside(view, holder);
@@ -98,7 +98,7 @@ Verdict check_use_as_export(const Passage& passage, const Use& use) {
     if (holder_is_outside && use.grant.order().empty() && !use.is_bought &&
         share_of(*peek_asset(view, use.grant.asset()), holder) == 0) {
         SANQUAN_TRY_PASS(check_export(licensing_of_use(use, use.grant.grantor(), holder),
-                                      passage.operation, passage.context, view));
+                                      writes.operation, writes.context, view));
     }
     const bool leaves =
         policy::is_outside_mainland(use.stated.spatial()) || is_based_outside(view, recipient);
@@ -108,11 +108,11 @@ Verdict check_use_as_export(const Passage& passage, const Use& use) {
     // The holder sends the data, so the holder is the exporter.
     Licensing licensing = licensing_of_use(use, holder, recipient);
     licensing.place = use.stated.spatial();
-    return check_export(licensing, passage.operation, passage.context, view);
+    return check_export(licensing, writes.operation, writes.context, view);
 }
 
 // Shared data reaches only authorised bodies, also as the recipient of a use.
-Verdict check_recipient_channel(const Passage& passage, const Use& use) {
+Verdict check_recipient_channel(const WriteSet& writes, const Use& use) {
     const std::string& recipient = use.stated.recipient();
     if (use.is_bought || recipient.empty() || recipient == use.grant.holder()) {
         return kPass;
@@ -120,62 +120,62 @@ Verdict check_recipient_channel(const Passage& passage, const Use& use) {
     wire::GrantRight onward;
     onward.set_asset(use.grant.asset());
     onward.set_holder(recipient);
-    return check_channel_of_grant(passage.overlay, passage.context, onward, recipient);
+    return check_channel_of_grant(writes.overlay, writes.context, onward, recipient);
 }
 
 // A package was paid in advance, but each of its calls hands over new data.
-Verdict check_calls_as_delivery(const Passage& passage, const Use& use,
+Verdict check_calls_as_delivery(const WriteSet& writes, const Use& use,
                                 const wire::MeterRecord& meter) {
-    const auto order = peek_existing<tables::Order>(passage.overlay, meter.order());
+    const auto order = peek_existing<tables::Order>(writes.overlay, meter.order());
     Licensing licensing = licensing_of_use(use, meter.seller(), meter.buyer());
     licensing.mode = order->has_price() ? wire::TRADE_MODE : wire::AUTHORISE_MODE;
     licensing.price = order->price();
     licensing.listing = meter.listing();
     licensing.order = meter.order();
-    return check_licensing(licensing, {"deliver"}, passage.operation, passage.context,
-                           passage.overlay);
+    return check_licensing(licensing, {"deliver"}, writes.operation, writes.context,
+                           writes.overlay);
 }
 
 }  // namespace
 
-Verdict guard_meter(Passage& passage, const Written<wire::MeterRecord>& meter) {
+Verdict guard_meter(WriteSet& writes, const Written<wire::MeterRecord>& meter) {
     if (meter.before) {
         return kPass;
     }
-    const wire::RecordUse stated = use_of(passage.overlay, *meter.after);
-    const auto& chain = passage.used_chain(stated.grant());
+    const wire::RecordUse stated = use_of(writes.overlay, *meter.after);
+    const auto& chain = writes.used_chain(stated.grant());
     const wire::GrantRecord& grant = *chain.front().record;
     const Use use{stated, chain, grant,
-                  is_paid(passage.overlay, passage.context, stated.grant(), grant)};
+                  is_paid(writes.overlay, writes.context, stated.grant(), grant)};
     // After an entry fee, asking again whether calls may be sold would let the seller take the licence back.
     const bool is_sale =
-        stated.has_paid() && !(use.is_bought && passage.context.has(Change::kPaidUsesKept));
-    SANQUAN_TRY_PASS(is_sale ? check_use_as_sale(passage, use, stated.paid())
-                             : check_calls_as_delivery(passage, use, *meter.after));
-    SANQUAN_TRY_PASS(check_recipient_channel(passage, use));
-    return check_use_as_export(passage, use);
+        stated.has_paid() && !(use.is_bought && writes.context.has(Change::kPaidUsesKept));
+    SANQUAN_TRY_PASS(is_sale ? check_use_as_sale(writes, use, stated.paid())
+                             : check_calls_as_delivery(writes, use, *meter.after));
+    SANQUAN_TRY_PASS(check_recipient_channel(writes, use));
+    return check_use_as_export(writes, use);
 }
 
-Verdict guard_use(Passage& passage, const Written<wire::UsageRecord>& usage) {
+Verdict guard_use(WriteSet& writes, const Written<wire::UsageRecord>& usage) {
     // A claim pays for calls that guard_meter has judged.
-    if (passage.operation.has_claim_meter()) {
+    if (writes.operation.has_claim_meter()) {
         return kPass;
     }
-    const wire::RecordUse& stated = passage.operation.record_use();
+    const wire::RecordUse& stated = writes.operation.record_use();
     const auto paid = payment_in(usage);
     // Counts also move at the grants above a licence, and when a delivery reserves uses.
     if (!paid && usage.id != stated.grant()) {
         return kPass;
     }
-    const auto& chain = passage.used_chain(usage.id);
+    const auto& chain = writes.used_chain(usage.id);
     const wire::GrantRecord& grant = *chain.front().record;
-    const Use use{stated, chain, grant, is_paid(passage.overlay, passage.context, usage.id, grant)};
-    SANQUAN_TRY_PASS(check_delegates_price(passage.overlay, use));
+    const Use use{stated, chain, grant, is_paid(writes.overlay, writes.context, usage.id, grant)};
+    SANQUAN_TRY_PASS(check_delegates_price(writes.overlay, use));
     if (paid) {
-        SANQUAN_TRY_PASS(check_use_as_sale(passage, use, *paid));
+        SANQUAN_TRY_PASS(check_use_as_sale(writes, use, *paid));
     }
-    SANQUAN_TRY_PASS(check_recipient_channel(passage, use));
-    return check_use_as_export(passage, use);
+    SANQUAN_TRY_PASS(check_recipient_channel(writes, use));
+    return check_use_as_export(writes, use);
 }
 
-}  // namespace sanquan::contracts::right_door
+}  // namespace sanquan::contracts::right_postcondition

@@ -2,11 +2,11 @@
 // its use, and rights/stops/clock.h computes that extension from these records.
 #pragma once
 
-#include "contracts/postconditions/passage.h"
+#include "contracts/postconditions/write_set.h"
 
-namespace sanquan::contracts::stop_door {
+namespace sanquan::contracts::stop_postcondition {
 
 // Records the stops that the operation began, changed or ended. It never refuses.
-Verdict keep_clocks(Passage& passage);
+Verdict keep_clocks(WriteSet& writes);
 
-}  // namespace sanquan::contracts::stop_door
+}  // namespace sanquan::contracts::stop_postcondition

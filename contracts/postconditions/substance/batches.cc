@@ -19,7 +19,7 @@ constexpr int kBatchDaysMax = 32;
 
 }  // namespace
 
-Verdict count_batch(Passage& passage, const Written<wire::CollectionRecord>& collection) {
+Verdict count_batch(WriteSet& writes, const Written<wire::CollectionRecord>& collection) {
     if (!collection.after || collection.after->contents().empty()) {
         return kPass;
     }
@@ -29,9 +29,9 @@ Verdict count_batch(Passage& passage, const Written<wire::CollectionRecord>& col
         return kPass;
     }
     const Bytes key = keys::batches(collection.id);
-    auto record = load<wire::BatchesRecord>(passage.overlay, key).value_or(wire::BatchesRecord());
+    auto record = load<wire::BatchesRecord>(writes.overlay, key).value_or(wire::BatchesRecord());
     auto& days = *record.mutable_days();
-    const std::string today = statement_day(passage.context.time);
+    const std::string today = statement_day(writes.context.time);
     if (days.empty() || days.rbegin()->day() != today) {
         if (days.size() >= kBatchDaysMax) {
             days.erase(days.begin());
@@ -39,21 +39,21 @@ Verdict count_batch(Passage& passage, const Written<wire::CollectionRecord>& col
         days.Add()->set_day(today);
     }
     days.rbegin()->set_batches(days.rbegin()->batches() + 1);
-    store(passage.overlay, key, record);
+    store(writes.overlay, key, record);
     return kPass;
 }
 
-Verdict check_collection_day(Passage& passage, const wire::StatementRecord& summary) {
+Verdict check_collection_day(WriteSet& writes, const wire::StatementRecord& summary) {
     const std::uint64_t batches =
-        batches_on(passage.overlay, summary.asset(), statement_value(summary.terms(), "day"));
+        batches_on(writes.overlay, summary.asset(), statement_value(summary.terms(), "day"));
     if (field_number(statement_value(summary.terms(), "on_time")) > batches &&
-        evidence_applies(passage.overlay, passage.context.height)) {
+        evidence_applies(writes.overlay, writes.context.height)) {
         return contradicted(summary, "on_time",
                             std::string("<= ")
                                 .append(std::to_string(batches))
                                 .append(", the batches that record_collection named on that day"));
     }
-    passage.outcome.facts.push_back(fact("batches", batches));
+    writes.outcome.facts.push_back(fact("batches", batches));
     return kPass;
 }
 

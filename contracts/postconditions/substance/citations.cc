@@ -107,21 +107,21 @@ Verdict require_relevant(const ReadView& view, const wire::StatementRecord& stat
 
 }  // namespace
 
-Verdict check_sanction(Passage& passage, const wire::StatementRecord& sanction) {
+Verdict check_sanction(WriteSet& writes, const wire::StatementRecord& sanction) {
     const std::string& key = sanction.terms().subject();
-    const StatementSubject subject = *find_subject(passage.before(), key);
+    const StatementSubject subject = *find_subject(writes.before(), key);
     if (kind_of_key(key) == "listing") {
         // A misleading listing is its own evidence.
-        return require_relevant(passage.before(), sanction, {subject.seller, subject.asset},
+        return require_relevant(writes.before(), sanction, {subject.seller, subject.asset},
                                 {keys::organisation(subject.seller)});
     }
-    return require_relevant(passage.before(), sanction,
+    return require_relevant(writes.before(), sanction,
                             {key.substr(key.find('/') + 1), subject.organisation},
                             {key, keys::organisation(subject.organisation)});
 }
 
-Verdict check_task_completion(Passage& passage, const wire::StatementRecord& completion) {
-    const ReadView& view = passage.before();
+Verdict check_task_completion(WriteSet& writes, const wire::StatementRecord& completion) {
+    const ReadView& view = writes.before();
     const std::string& signer = completion.signer();
     // The work of a government body shows in other parties' records, which need not name it.
     if (find_organisation(view, signer)->kind() == wire::GOVERNMENT_BODY) {

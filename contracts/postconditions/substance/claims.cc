@@ -29,8 +29,8 @@ bool was_chosen_or_paid(const ReadView& view, const std::string& deal) {
            (!seal || !seal->key().empty());
 }
 
-Verdict check_open_claims(const Passage& passage, const wire::StatementRecord& claim) {
-    const auto open = live_statements(passage.before(), passage.context.time,
+Verdict check_open_claims(const WriteSet& writes, const wire::StatementRecord& claim) {
+    const auto open = live_statements(writes.before(), writes.context.time,
                                       {claim.terms().form(), claim.terms().subject()});
     const auto own = static_cast<std::uint64_t>(
         std::ranges::count(open, claim.signer(), &wire::StatementMark::signer));
@@ -42,8 +42,8 @@ Verdict check_open_claims(const Passage& passage, const wire::StatementRecord& c
 
 }  // namespace
 
-Verdict check_insurance_claim(Passage& passage, const wire::StatementRecord& claim) {
-    const ReadView& view = passage.overlay;
+Verdict check_insurance_claim(WriteSet& writes, const wire::StatementRecord& claim) {
+    const ReadView& view = writes.overlay;
     const std::string insured = find_subject(view, claim.terms().subject())->organisation;
     const bool is_insured = claim.signer() == insured;
     const auto without_standing = [&] {
@@ -62,7 +62,7 @@ Verdict check_insurance_claim(Passage& passage, const wire::StatementRecord& cla
             if (!has_standing) {
                 return without_standing();
             }
-        } else if (deal.seller != insured && policy_applies(view, passage.context.height)) {
+        } else if (deal.seller != insured && policy_applies(view, writes.context.height)) {
             return refuse(Code::kCitationUnrelated, {fact("field", value.name())},
                           {fact("seller", insured)});
         }
@@ -70,7 +70,7 @@ Verdict check_insurance_claim(Passage& passage, const wire::StatementRecord& cla
     if (is_insured) {
         return kPass;
     }
-    return has_standing ? check_open_claims(passage, claim) : without_standing();
+    return has_standing ? check_open_claims(writes, claim) : without_standing();
 }
 
 }  // namespace sanquan::contracts::substance

@@ -1,4 +1,4 @@
-// The substance door refuses a statement that the ledger itself shows to be wrong (docs/reference/policy.md).
+// The substance postcondition refuses a statement that the ledger itself shows to be wrong (docs/reference/policy.md).
 #include <algorithm>
 #include <array>
 #include <string>
@@ -8,7 +8,7 @@
 #include "contracts/core/records.h"
 #include "contracts/core/rows.h"
 #include "contracts/policy/statements.h"
-#include "contracts/postconditions/doors.h"
+#include "contracts/postconditions/postconditions.h"
 #include "contracts/postconditions/substance/substance.h"
 #include "ledger/model/state_keys.h"
 
@@ -17,7 +17,7 @@ namespace substance {
 namespace {
 
 // Personal data is about somebody, and a count of nobody would keep every export below the thresholds.
-Verdict check_people_counted(Passage& /*passage*/, const wire::StatementRecord& declaration) {
+Verdict check_people_counted(WriteSet& /*writes*/, const wire::StatementRecord& declaration) {
     const wire::MakeStatement& terms = declaration.terms();
     const bool counts_nobody = statement_value(terms, "persons") == "0" &&
                                statement_value(terms, "sensitive_persons") == "0";
@@ -26,9 +26,9 @@ Verdict check_people_counted(Passage& /*passage*/, const wire::StatementRecord& 
                : kPass;
 }
 
-Verdict check_is_enterprise(Passage& passage, const wire::StatementRecord& designation) {
+Verdict check_is_enterprise(WriteSet& writes, const wire::StatementRecord& designation) {
     const auto kind =
-        peek_existing<wire::OrganisationRecord>(passage.overlay, designation.terms().subject())
+        peek_existing<wire::OrganisationRecord>(writes.overlay, designation.terms().subject())
             ->kind();
     return kind == wire::GOVERNMENT_BODY || kind == wire::INDIVIDUAL
                ? contradicted(designation, "subject", "neither a government body nor an individual")
@@ -36,11 +36,11 @@ Verdict check_is_enterprise(Passage& passage, const wire::StatementRecord& desig
 }
 
 // Otherwise a request could be closed as met with an offer that nobody can take.
-Verdict check_listings_offered(Passage& passage, const wire::StatementRecord& offer) {
+Verdict check_listings_offered(WriteSet& writes, const wire::StatementRecord& offer) {
     for (const wire::Fact& value : offer.terms().values()) {
-        const auto listing = peek_existing<wire::ListingRecord>(passage.overlay, value.value());
+        const auto listing = peek_existing<wire::ListingRecord>(writes.overlay, value.value());
         if (listing->status() == wire::DELISTED || listing->status() == wire::LISTING_REVOKED ||
-            listing->terms().valid_until_ms() <= passage.context.time.value) {
+            listing->terms().valid_until_ms() <= writes.context.time.value) {
             return contradicted(offer, "listing", "listings that have not ended");
         }
     }
@@ -50,7 +50,7 @@ Verdict check_listings_offered(Passage& passage, const wire::StatementRecord& of
 struct FormGuard {
     std::string_view
         form;  // a default of every rules version, so no network has its own form of that name
-    Verdict (*check)(Passage& passage, const wire::StatementRecord& statement);
+    Verdict (*check)(WriteSet& writes, const wire::StatementRecord& statement);
     bool needs_policy = true;
 };
 
@@ -64,28 +64,28 @@ constexpr auto kFormGuards = std::to_array<FormGuard>({
     {"task-completion", check_task_completion},
 });
 
-Verdict guard_statement(Passage& passage, const Written<wire::StatementRecord>& written) {
+Verdict guard_statement(WriteSet& writes, const Written<wire::StatementRecord>& written) {
     if (written.before || !written.after) {
         return kPass;
     }
     const auto* guard =
         std::ranges::find(kFormGuards, written.after->terms().form(), &FormGuard::form);
     if (guard == kFormGuards.end() ||
-        (guard->needs_policy && !policy_applies(passage.overlay, passage.context.height))) {
+        (guard->needs_policy && !policy_applies(writes.overlay, writes.context.height))) {
         return kPass;
     }
-    return guard->check(passage, *written.after);
+    return guard->check(writes, *written.after);
 }
 
 // The first processing of personal data desensitises it, so that record names every digest of the raw data.
-Verdict guard_processing(Passage& passage, const Written<wire::ProcessingRecord>& written) {
+Verdict guard_processing(WriteSet& writes, const Written<wire::ProcessingRecord>& written) {
     const std::string_view code = written.id.substr(0, written.id.find('/'));
-    const auto asset = peek_existing<tables::Asset>(passage.overlay, code);
+    const auto asset = peek_existing<tables::Asset>(writes.overlay, code);
     if (asset->source_class() != wire::PERSONAL_DATA ||
-        !policy_applies(passage.overlay, passage.context.height)) {
+        !policy_applies(writes.overlay, writes.context.height)) {
         return kPass;
     }
-    const auto first = peek<wire::ProcessingRecord>(passage.overlay, keys::processing(code, 1));
+    const auto first = peek<wire::ProcessingRecord>(writes.overlay, keys::processing(code, 1));
     bool is_raw = false;
     for (const wire::ProcessingStep& step : (first ? first : written.after)->steps()) {
         is_raw = is_raw || step.input() == asset->content();
@@ -110,10 +110,10 @@ Verdict contradicted(const wire::StatementRecord& statement, std::string_view fi
 
 }  // namespace substance
 
-Verdict pass_substance_door(Passage& passage) {
-    SANQUAN_TRY_PASS(passage.each<tables::Statement>(substance::guard_statement));
-    SANQUAN_TRY_PASS(passage.each<tables::Collection>(substance::count_batch));
-    return passage.each<tables::Processing>(substance::guard_processing);
+Verdict check_substance_postcondition(WriteSet& writes) {
+    SANQUAN_TRY_PASS(writes.each<tables::Statement>(substance::guard_statement));
+    SANQUAN_TRY_PASS(writes.each<tables::Collection>(substance::count_batch));
+    return writes.each<tables::Processing>(substance::guard_processing);
 }
 
 }  // namespace sanquan::contracts

@@ -12,35 +12,35 @@ namespace {
 
 // The best terms among all paths that lead to one asset.
 struct Entitlement {
-    const Stake* stake = nullptr;
+    const RoyaltySource* source = nullptr;
     std::uint64_t stated = 0;
     bool adds_up = false;  // some grant states its share for each source
     std::uint64_t by_default = 0;
     std::uint64_t pooled = 0;
-    std::vector<const Stake*> with_pact;
+    std::vector<const RoyaltySource*> with_pact;
 };
 
 std::map<std::string, Entitlement> entitlements_by_asset(const ReadView& view,
                                                          const Context& context,
-                                                         const std::vector<Stake>& stakes,
+                                                         const std::vector<RoyaltySource>& sources,
                                                          std::uint64_t pool) {
     const auto sharers = static_cast<std::uint64_t>(
-        std::ranges::count_if(stakes, [](const Stake& stake) { return !stake.terms; }));
-    const auto is_single = [&](const Stake& stake) {
-        return stake.is_source && context.has(Change::kEntrusting) &&
-               !single_share_basis(view, stake.terms->holder(), stake.grant).empty();
+        std::ranges::count_if(sources, [](const RoyaltySource& source) { return !source.terms; }));
+    const auto is_single = [&](const RoyaltySource& source) {
+        return source.is_input && context.has(Change::kEntrusting) &&
+               !single_share_basis(view, source.terms->holder(), source.grant).empty();
     };
     std::map<std::string, Entitlement> assets;
-    for (const Stake& stake : stakes) {
-        Entitlement& best = assets[stake.asset];
-        best.stake = &stake;
-        if (stake.promise && stake.promise->minority_basis_points() > 0) {
-            best.with_pact.push_back(&stake);
+    for (const RoyaltySource& source : sources) {
+        Entitlement& best = assets[source.asset];
+        best.source = &source;
+        if (source.promise && source.promise->minority_basis_points() > 0) {
+            best.with_pact.push_back(&source);
         }
-        if (stake.terms) {
-            std::uint64_t& share = stake.terms->stated() ? best.stated : best.by_default;
-            share = std::max<std::uint64_t>(share, stake.terms->owners_basis_points());
-            best.adds_up = best.adds_up || (stake.terms->stated() && !is_single(stake));
+        if (source.terms) {
+            std::uint64_t& share = source.terms->stated() ? best.stated : best.by_default;
+            share = std::max<std::uint64_t>(share, source.terms->owners_basis_points());
+            best.adds_up = best.adds_up || (source.terms->stated() && !is_single(source));
         } else {
             best.pooled = pool / std::max<std::uint64_t>(sharers, 1);
         }
@@ -58,10 +58,10 @@ std::uint64_t owned_part(std::uint64_t share, std::uint64_t owned, DuesRounded r
 std::uint64_t part_of_pact(const Entitlement& best, const wire::OwnershipShare& owner,
                            DuesRounded rounded) {
     std::uint64_t part = 0;
-    for (const Stake* stake : best.with_pact) {
+    for (const RoyaltySource* source : best.with_pact) {
         const std::uint32_t owned =
-            std::min(owner.basis_points(), outvoted_share(*stake, owner.organisation()));
-        part = std::max(part, owned_part(stake->promise->minority_basis_points(), owned, rounded));
+            std::min(owner.basis_points(), outvoted_share(*source, owner.organisation()));
+        part = std::max(part, owned_part(source->promise->minority_basis_points(), owned, rounded));
     }
     return part;
 }
@@ -69,11 +69,11 @@ std::uint64_t part_of_pact(const Entitlement& best, const wire::OwnershipShare& 
 // Raises each co-owner's due to the best rate that the split gives another. The part of an owner of
 // several of the assets sets no rate, since the split does not say what it is for. Nor does that of an outvoted
 // owner, who may be owed more than the majority.
-void level_co_owners(Dues& dues, const std::vector<Stake>& stakes, const Shares& shares,
+void level_co_owners(Dues& dues, const std::vector<RoyaltySource>& sources, const Shares& shares,
                      const std::string& seller) {
     std::map<std::string, Shared<wire::AssetRecord>> assets;
-    for (const Stake& stake : stakes) {
-        assets[stake.asset] = stake.record;
+    for (const RoyaltySource& source : sources) {
+        assets[source.asset] = source.record;
     }
     std::map<std::string, int> holdings;
     for (const auto& [code, asset] : assets) {
@@ -82,8 +82,9 @@ void level_co_owners(Dues& dues, const std::vector<Stake>& stakes, const Shares&
         }
     }
     const auto is_outvoted = [&](const std::string& owner) {
-        return std::ranges::any_of(
-            stakes, [&](const Stake& stake) { return outvoted_share(stake, owner) > 0; });
+        return std::ranges::any_of(sources, [&](const RoyaltySource& source) {
+            return outvoted_share(source, owner) > 0;
+        });
     };
     for (const auto& [code, asset] : assets) {
         for (const wire::OwnershipShare& model : asset->owners()) {
@@ -117,13 +118,14 @@ Verdict require_dues(const Dues& dues, const Shares& shares, bool by_proportion)
 }  // namespace
 
 Dues dues_of(const ReadView& view, const Context& context, const wire::AssetRecord& asset,
-             const std::vector<Stake>& stakes, const std::string& seller, DuesRounded rounded) {
+             const std::vector<RoyaltySource>& sources, const std::string& seller,
+             DuesRounded rounded) {
     const std::uint64_t pool = parameter(view, context, Parameter::kOwnersShareMin);
     Dues dues;
     Dues defaults;
     Dues singles;
-    for (const auto& [code, best] : entitlements_by_asset(view, context, stakes, pool)) {
-        for (const wire::OwnershipShare& owner : best.stake->record->owners()) {
+    for (const auto& [code, best] : entitlements_by_asset(view, context, sources, pool)) {
+        for (const wire::OwnershipShare& owner : best.source->record->owners()) {
             const std::string& id = owner.organisation();
             const std::uint64_t owned = owner.basis_points();
             const std::uint64_t by_pact = part_of_pact(best, owner, rounded);
@@ -136,8 +138,8 @@ Dues dues_of(const ReadView& view, const Context& context, const wire::AssetReco
             const std::uint64_t given_up =
                 std::max<std::uint64_t>(owned_part(best.by_default, owned, DuesRounded::kDown), 1);
             const bool is_outvoted =
-                !stakes.front().is_source && outvoted_share(stakes.front(), id) > 0;
-            if (best.stake->is_source && share_of(asset, id) >= given_up && !is_outvoted) {
+                !sources.front().is_input && outvoted_share(sources.front(), id) > 0;
+            if (best.source->is_input && share_of(asset, id) >= given_up && !is_outvoted) {
                 dues[id] += stated;
             } else {
                 dues[id] += std::max(stated, owned_part(best.pooled, owned, rounded));
@@ -160,10 +162,10 @@ std::uint64_t total_of(const Dues& dues) {
     return total;
 }
 
-Verdict require_dues_met(const Shares& shares, Dues dues, const std::vector<Stake>& stakes,
+Verdict require_dues_met(const Shares& shares, Dues dues, const std::vector<RoyaltySource>& sources,
                          const std::string& seller) {
     SANQUAN_TRY_PASS(require_dues(dues, shares, /*by_proportion=*/false));
-    level_co_owners(dues, stakes, shares, seller);
+    level_co_owners(dues, sources, shares, seller);
     return require_dues(dues, shares, /*by_proportion=*/true);
 }
 

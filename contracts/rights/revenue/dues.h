@@ -39,13 +39,13 @@ enum class DuesRounded : std::uint8_t { kDown, kUp };
 // Returns the dues of everybody except `seller`, which is empty when the owners of `asset` sell it
 // together.
 Dues dues_of(const ReadView& view, const Context& context, const wire::AssetRecord& asset,
-             const std::vector<Stake>& stakes, const std::string& seller,
+             const std::vector<RoyaltySource>& sources, const std::string& seller,
              DuesRounded rounded = DuesRounded::kDown);
 
 std::uint64_t total_of(const Dues& dues);
 
 // Passes when the shares give each owner its due, and co-owners the same rate: kOwnerShareTooLow.
-Verdict require_dues_met(const Shares& shares, Dues dues, const std::vector<Stake>& stakes,
+Verdict require_dues_met(const Shares& shares, Dues dues, const std::vector<RoyaltySource>& sources,
                          const std::string& seller);
 
 // Refuses with kSharesExceedPrice if the dues add up to more than the whole price.

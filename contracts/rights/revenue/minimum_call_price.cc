@@ -1,4 +1,4 @@
-#include "contracts/rights/revenue/least_call_price.h"
+#include "contracts/rights/revenue/minimum_call_price.h"
 
 #include <algorithm>
 #include <cstdint>
@@ -13,7 +13,7 @@
 namespace sanquan::contracts {
 namespace {
 
-constexpr std::uint32_t kLeastPriceCallsMax = 1'000'000;
+constexpr std::uint32_t kMinimumPriceCallsMax = 1'000'000;
 
 // Compares the fractions over their common denominator. `calls` is 0 for a licence without a count.
 Result<bool> reaches_least(const wire::PromiseRecord& promise, const wire::CallOffer& offer,
@@ -36,8 +36,8 @@ Result<bool> reaches_least(const wire::PromiseRecord& promise, const wire::CallO
 
 }  // namespace
 
-Verdict check_least_call_price(const ReadView& view, const wire::GrantRight& grant) {
-    const std::uint32_t most = grant.has_call_price_min() ? kLeastPriceCallsMax : 0;
+Verdict check_minimum_call_price(const ReadView& view, const wire::GrantRight& grant) {
+    const std::uint32_t most = grant.has_call_price_min() ? kMinimumPriceCallsMax : 0;
     if (grant.per_calls() > most) {
         return refuse(Code::kRevenueTermsInvalid, {fact("field", "per_calls")},
                       {fact("at_most", most)});
@@ -49,15 +49,15 @@ Verdict check_least_call_price(const ReadView& view, const wire::GrantRight& gra
     return require_currency(view, grant.call_price_min().currency());
 }
 
-Verdict require_least_call_price(const ReadView& view, const wire::ListingRecord& listing,
-                                 const wire::CallOffer& offer, const wire::Money& order_price) {
+Verdict require_minimum_call_price(const ReadView& view, const wire::ListingRecord& listing,
+                                   const wire::CallOffer& offer, const wire::Money& order_price) {
     const wire::CreateListing& terms = listing.terms();
     const std::uint64_t calls = most_uses(terms.constraints()).value_or(0);
-    for (const Stake& stake : stakes_in(view, terms.asset(), terms.grant())) {
-        const auto promise = peek<tables::RevenuePromise>(view, stake.grant);
+    for (const RoyaltySource& source : royalty_sources_of(view, terms.asset(), terms.grant())) {
+        const auto promise = peek<tables::RevenuePromise>(view, source.grant);
         if (promise && promise->has_call_price_min() &&
             !reaches_least(*promise, offer, order_price, calls).value_or(false)) {
-            return refuse(Code::kBelowLeastCallPrice, {fact("asset", stake.asset)},
+            return refuse(Code::kBelowLeastCallPrice, {fact("asset", source.asset)},
                           {fact("currency", promise->call_price_min().currency()),
                            fact("at_least", amount_of(promise->call_price_min())),
                            fact("calls", promise->per_calls())});

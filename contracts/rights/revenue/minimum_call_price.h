@@ -13,10 +13,10 @@
 namespace sanquan::contracts {
 
 // The shape of the grant's minimum price per call, if it names one: kRevenueTermsInvalid and the codes of money.
-Verdict check_least_call_price(const ReadView& view, const wire::GrantRight& grant);
+Verdict check_minimum_call_price(const ReadView& view, const wire::GrantRight& grant);
 
 // A call costs the offer's price, and its part of `order_price` if the licence counts its calls: kBelowLeastCallPrice.
-Verdict require_least_call_price(const ReadView& view, const wire::ListingRecord& listing,
-                                 const wire::CallOffer& offer, const wire::Money& order_price);
+Verdict require_minimum_call_price(const ReadView& view, const wire::ListingRecord& listing,
+                                   const wire::CallOffer& offer, const wire::Money& order_price);
 
 }  // namespace sanquan::contracts

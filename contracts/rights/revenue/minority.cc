@@ -28,17 +28,17 @@ bool is_mostly_held(const google::protobuf::RepeatedPtrField<wire::OwnershipShar
 }
 
 // The signers of the grant who are still owners, and the seller if it is their company or has taken their place.
-std::set<std::string> majority_side(const ReadView& view, const Stake& stake,
+std::set<std::string> majority_side(const ReadView& view, const RoyaltySource& source,
                                     const std::string& seller) {
     std::set<std::string> side;
-    for (const std::string& signer : stake.promise->majority()) {
-        if (share_of(*stake.record, signer) > 0) {
+    for (const std::string& signer : source.promise->majority()) {
+        if (share_of(*source.record, signer) > 0) {
             side.insert(signer);
         }
     }
     const auto company = peek<tables::Stakes>(view, seller);
     if ((company && is_mostly_held(company->owners(), side)) ||
-        is_mostly_held(stake.record->owners(), {seller})) {
+        is_mostly_held(source.record->owners(), {seller})) {
         side.insert(seller);
     }
     return side;
@@ -178,34 +178,34 @@ void note_majority(Overlay& overlay, const Context& context, const wire::GrantRi
     }
 }
 
-bool has_minority(const Stake& stake) {
-    return stake.promise && !stake.promise->majority().empty() &&
-           std::ranges::any_of(stake.record->owners(), [&](const wire::OwnershipShare& owner) {
-               return std::ranges::count(stake.promise->majority(), owner.organisation()) == 0;
+bool has_minority(const RoyaltySource& source) {
+    return source.promise && !source.promise->majority().empty() &&
+           std::ranges::any_of(source.record->owners(), [&](const wire::OwnershipShare& owner) {
+               return std::ranges::count(source.promise->majority(), owner.organisation()) == 0;
            });
 }
 
 void level_minorities(wire::Split& split, const ReadView& view, const Context& context,
-                      const wire::AssetRecord& sold, const std::vector<Stake>& stakes) {
-    for (const Stake& stake : stakes) {
-        if (!has_minority(stake)) {
+                      const wire::AssetRecord& sold, const std::vector<RoyaltySource>& sources) {
+    for (const RoyaltySource& source : sources) {
+        if (!has_minority(source)) {
             continue;
         }
-        const std::set<std::string> majority = majority_side(view, stake, split.seller());
+        const std::set<std::string> majority = majority_side(view, source, split.seller());
         const bool pays_itself =
             majority.contains(split.seller()) ||
             std::ranges::any_of(split.shares(), [&](const wire::SplitShare& share) {
                 return is_fee(share) && majority.contains(share.organisation());
             });
-        if (!pays_itself && !(stake.is_source && is_mostly_held(sold.owners(), majority))) {
+        if (!pays_itself && !(source.is_input && is_mostly_held(sold.owners(), majority))) {
             continue;
         }
         spread_among_owners(split);
         // A product's owners accepted its sources' royalties, so those are not redistributed. A
         // source's minority never agreed to the other sources, so nothing is exempt there.
-        const std::vector<Stake> accepted(stake.is_source ? stakes.end() : stakes.begin() + 1,
-                                          stakes.end());
-        level_minority(*split.mutable_shares(), *stake.record, majority,
+        const std::vector<RoyaltySource> accepted(
+            source.is_input ? sources.end() : sources.begin() + 1, sources.end());
+        level_minority(*split.mutable_shares(), *source.record, majority,
                        dues_of(view, context, sold, accepted, ""));
     }
 }

@@ -35,11 +35,11 @@ Verdict require_pact_allows_gift(const ReadView& view, const Context& context,
                                  const std::string& code);
 
 // Whether one of the source's present owners did not sign its grant.
-bool has_minority(const Stake& stake);
+bool has_minority(const RoyaltySource& source);
 
 // Moves basis points from each majority to its minority, until the minority is paid in proportion
 // to its ownership. `sold` is the asset that earns the payment.
 void level_minorities(wire::Split& split, const ReadView& view, const Context& context,
-                      const wire::AssetRecord& sold, const std::vector<Stake>& stakes);
+                      const wire::AssetRecord& sold, const std::vector<RoyaltySource>& sources);
 
 }  // namespace sanquan::contracts

@@ -21,18 +21,18 @@ Earning earning_of(const ReadView& view, const Payout& payout, const std::string
 }
 
 Verdict check_payout(const Payout& payout, const Context& context, const ReadView& view) {
-    const auto stakes = stakes_in(view, payout.asset, payout.grant);
+    const auto sources = royalty_sources_of(view, payout.asset, payout.grant);
     if (payout.grant.empty()) {  // the price of a use was judged when its licence was granted
-        SANQUAN_TRY_PASS(require_least_price(stakes, payout.price));
+        SANQUAN_TRY_PASS(require_minimum_price(sources, payout.price));
     }
     if (!context.has(Change::kPromisedSharesPaid)) {
-        return check_payout_before_4(payout, stakes, context, view);
+        return check_payout_before_4(payout, sources, context, view);
     }
     // A licence of rules version 1 keeps its price, however small.
-    const bool has_terms =
-        std::ranges::any_of(stakes, [](const Stake& stake) { return stake.terms != nullptr; });
+    const bool has_terms = std::ranges::any_of(
+        sources, [](const RoyaltySource& source) { return source.terms != nullptr; });
     for (const std::string& seller : payout.sellers) {
-        SANQUAN_TRY_PASS(check_earning(view, context, earning_of(view, payout, seller), stakes,
+        SANQUAN_TRY_PASS(check_earning(view, context, earning_of(view, payout, seller), sources,
                                        has_terms ? amount_of(payout.price) : Amount()));
     }
     return kPass;
@@ -42,12 +42,12 @@ PayoutParts payout_parts(const Payout& payout, const Context& context, const Rea
     if (!context.has(Change::kPromisedSharesPaid)) {
         return payout_parts_before_4(payout, context, view);
     }
-    const auto stakes = stakes_in(view, payout.asset, payout.grant);
+    const auto sources = royalty_sources_of(view, payout.asset, payout.grant);
     Parts parts;
     for (const std::string& seller : payout.sellers) {
         const Parts more =
             divide(amount_of(payout.price),
-                   split_of(view, context, earning_of(view, payout, seller), stakes), payout.turn);
+                   split_of(view, context, earning_of(view, payout, seller), sources), payout.turn);
         parts.insert(parts.end(), more.begin(), more.end());
     }
     return by_payee(parts);

@@ -17,9 +17,9 @@
 namespace sanquan::contracts {
 namespace {
 
-std::vector<Stake> priced_sources(const ReadView& view, const std::string& code) {
-    std::vector<Stake> sources = stakes_in(view, code, {});
-    std::erase_if(sources, [&](const Stake& source) {
+std::vector<RoyaltySource> priced_sources(const ReadView& view, const std::string& code) {
+    std::vector<RoyaltySource> sources = royalty_sources_of(view, code, {});
+    std::erase_if(sources, [&](const RoyaltySource& source) {
         return !source.terms ||
                !(source.terms->has_price_min() ||
                  or_blank(peek<tables::RevenuePromise>(view, source.grant))->has_call_price_min());
@@ -34,7 +34,7 @@ void note_waivers(Overlay& overlay, const Context& context, const std::string& c
     const Bytes key = keys::price_waiver(code, sample);
     const auto earlier = or_blank(peek<wire::WaiverRecord>(overlay, key));
     wire::WaiverRecord record;
-    for (const Stake& source : priced_sources(overlay, code)) {
+    for (const RoyaltySource& source : priced_sources(overlay, code)) {
         if (std::ranges::count(earlier->grants(), source.grant) > 0 ||
             (require_owner_signatures(overlay, context, *source.record).passed() &&
              require_pact_allows_gift(overlay, context, source.asset).passed())) {
@@ -46,14 +46,14 @@ void note_waivers(Overlay& overlay, const Context& context, const std::string& c
     }
 }
 
-Verdict require_least_prices_waived(const ReadView& view, const Context& context,
-                                    const std::string& code, ByteView sample) {
-    if (!context.has(Change::kLeastPriceBindsPublication)) {
+Verdict require_minimum_prices_waived(const ReadView& view, const Context& context,
+                                      const std::string& code, ByteView sample) {
+    if (!context.has(Change::kMinimumPriceBindsPublication)) {
         return kPass;
     }
     const auto waived = or_blank(peek<wire::WaiverRecord>(view, keys::price_waiver(code, sample)));
     const auto product = peek_asset(view, code);
-    for (const Stake& source : priced_sources(view, code)) {
+    for (const RoyaltySource& source : priced_sources(view, code)) {
         // Every owner of the product consents to a sample, but a majority opens the channel.
         const bool has_consented = have_same_owners(*source.record, *product) &&
                                    (!sample.empty() || product->owners_size() == 1);

@@ -17,7 +17,7 @@ void note_waivers(Overlay& overlay, const Context& context, const std::string& c
 
 // Refuses with kBelowLeastPrice if a waiver is missing. Each download checks this too, because a
 // source's grant can be renewed with a minimum price.
-Verdict require_least_prices_waived(const ReadView& view, const Context& context,
-                                    const std::string& code, ByteView sample);
+Verdict require_minimum_prices_waived(const ReadView& view, const Context& context,
+                                      const std::string& code, ByteView sample);
 
 }  // namespace sanquan::contracts

@@ -9,7 +9,7 @@
 #include "contracts/rights/asset_records.h"
 #include "contracts/rights/majority.h"
 #include "contracts/rights/revenue/earlier_terms.h"
-#include "contracts/rights/revenue/least_call_price.h"
+#include "contracts/rights/revenue/minimum_call_price.h"
 #include "contracts/rights/revenue/minority.h"
 #include "ledger/model/split_keys.h"
 
@@ -44,7 +44,7 @@ Verdict check_stated_terms(const wire::GrantRight& grant, const Context& context
                       {fact("signature_of", "every owner"),
                        parameter_fact(view, context, Parameter::kOwnersShareMin)});
     }
-    SANQUAN_TRY_PASS(check_least_call_price(view, grant));
+    SANQUAN_TRY_PASS(check_minimum_call_price(view, grant));
     if (!grant.has_price_min()) {
         return kPass;
     }
@@ -54,23 +54,23 @@ Verdict check_stated_terms(const wire::GrantRight& grant, const Context& context
 
 // Otherwise an operator could give a friend what it may not sell cheaply. An exclusive licence that
 // is paid per use would shut everybody out for nothing, so it must be bought with an order.
-Verdict check_licence_price(const wire::GrantRight& licence, const Stake& stake) {
-    if (!stake.terms || !stake.terms->has_price_min()) {
+Verdict check_licence_price(const wire::GrantRight& licence, const RoyaltySource& source) {
+    if (!source.terms || !source.terms->has_price_min()) {
         return kPass;
     }
     if (licence.exclusive()) {
-        return refuse(Code::kBelowLeastPrice, {fact("asset", stake.asset)},
+        return refuse(Code::kBelowLeastPrice, {fact("asset", source.asset)},
                       {fact("operation", "create_listing")});
     }
     Constraints needed;
     wire::Constraint& least = *needed.Add();
     least.set_left_operand("payAmount");
     least.set_operator_("gteq");
-    least.add_right_operand(amount_of(stake.terms->price_min()).to_string());
-    least.set_unit(stake.terms->price_min().currency());
+    least.add_right_operand(amount_of(source.terms->price_min()).to_string());
+    least.set_unit(source.terms->price_min().currency());
     return within(licence.constraints(), needed) == Truth::kTrue
                ? kPass
-               : refuse(Code::kBelowLeastPrice, {fact("asset", stake.asset)},
+               : refuse(Code::kBelowLeastPrice, {fact("asset", source.asset)},
                         {fact("within", to_text(least))});
 }
 
@@ -95,52 +95,52 @@ void write_promise(const wire::GrantRight& grant, const std::string& id, const C
 
 }  // namespace
 
-std::uint32_t outvoted_share(const Stake& stake, const std::string& owner) {
-    if (!stake.promise) {
+std::uint32_t outvoted_share(const RoyaltySource& source, const std::string& owner) {
+    if (!source.promise) {
         return 0;
     }
-    const auto& minority = stake.promise->minority();
+    const auto& minority = source.promise->minority();
     const auto found = std::ranges::find(minority, owner, &wire::OwnershipShare::organisation);
     return found == minority.end() ? 0 : found->basis_points();
 }
 
-std::vector<Stake> stakes_in(const ReadView& view, const std::string& asset,
-                             const std::string& grant) {
-    const auto stake = [&](const std::string& code, const std::string& under) {
-        Stake found{code, peek_asset(view, code), code != asset,
-                    under.empty() ? nullptr : peek<tables::Revenue>(view, under), under};
+std::vector<RoyaltySource> royalty_sources_of(const ReadView& view, const std::string& asset,
+                                              const std::string& grant) {
+    const auto load_source = [&](const std::string& code, const std::string& under) {
+        RoyaltySource found{code, peek_asset(view, code), code != asset,
+                            under.empty() ? nullptr : peek<tables::Revenue>(view, under), under};
         if (found.terms && found.record->owners_size() > 1) {
             found.promise = peek<tables::RevenuePromise>(view, under);
         }
         return found;
     };
     // BOUND: the inputs that sources_of() finds, but with one read fewer for each that is not derived.
-    std::vector<Stake> stakes{stake(asset, grant)};
+    std::vector<RoyaltySource> sources{load_source(asset, grant)};
     std::set<std::string> visited;
-    for (std::size_t next = 0; next < stakes.size(); ++next) {
-        if (stakes[next].record->derived() && visited.insert(stakes[next].asset).second) {
+    for (std::size_t next = 0; next < sources.size(); ++next) {
+        if (sources[next].record->derived() && visited.insert(sources[next].asset).second) {
             const auto derivation =
-                load_existing<wire::DerivationRecord>(view, keys::derivation(stakes[next].asset));
+                load_existing<wire::DerivationRecord>(view, keys::derivation(sources[next].asset));
             for (const wire::AggregationInput& input : derivation.inputs()) {
-                stakes.push_back(stake(input.asset(), input.grant()));
+                sources.push_back(load_source(input.asset(), input.grant()));
             }
         }
     }
     if (grant.empty()) {
-        stakes.erase(stakes.begin());
+        sources.erase(sources.begin());
     }
-    return stakes;
+    return sources;
 }
 
-Verdict require_least_price(const std::vector<Stake>& stakes, const wire::Money& price) {
-    for (const Stake& stake : stakes) {
-        if (!stake.terms || !stake.terms->has_price_min()) {
+Verdict require_minimum_price(const std::vector<RoyaltySource>& sources, const wire::Money& price) {
+    for (const RoyaltySource& source : sources) {
+        if (!source.terms || !source.terms->has_price_min()) {
             continue;
         }
-        const wire::Money& least = stake.terms->price_min();
+        const wire::Money& least = source.terms->price_min();
         if (price.currency() != least.currency() || amount_of(price) < amount_of(least)) {
             return refuse(Code::kBelowLeastPrice,
-                          {fact("asset", stake.asset), fact("price", amount_of(price))},
+                          {fact("asset", source.asset), fact("price", amount_of(price))},
                           {fact("currency", least.currency()), fact("at_least", amount_of(least))});
         }
     }
@@ -160,8 +160,9 @@ Verdict check_revenue_terms(const wire::GrantRight& grant, const Context& contex
         SANQUAN_TRY_PASS(require_pact_kept(view, context, grant, can_earn(grant)));
     }
     if (grant.right() == wire::USAGE) {
-        for (const Stake& stake : stakes_in(view, grant.asset(), grant.parent())) {
-            SANQUAN_TRY_PASS(check_licence_price(grant, stake));
+        for (const RoyaltySource& source :
+             royalty_sources_of(view, grant.asset(), grant.parent())) {
+            SANQUAN_TRY_PASS(check_licence_price(grant, source));
         }
     }
     return grant.parent().empty() && can_earn(grant)

@@ -15,10 +15,10 @@
 namespace sanquan::contracts {
 
 // An asset whose owners earn a royalty from a sale: the asset that is sold, or one of its sources.
-struct Stake {
+struct RoyaltySource {
     std::string asset;
     Shared<wire::AssetRecord> record;
-    bool is_source = false;
+    bool is_input = false;                   // false for the asset that is sold
     Shared<wire::RevenueTermsRecord> terms;  // null for a grant of rules version 1
     std::string grant = {};
     Shared<wire::PromiseRecord> promise = {};  // read only for an asset with several owners
@@ -26,20 +26,20 @@ struct Stake {
 
 // Returns the basis points that `owner` held when the other owners made the grant without it, or 0
 // if it was not outvoted.
-std::uint32_t outvoted_share(const Stake& stake, const std::string& owner);
+std::uint32_t outvoted_share(const RoyaltySource& source, const std::string& owner);
 
 // Returns the royalty sources of a sale of `asset` under `grant`: first the asset itself, then its
 // sources at every depth. An empty `grant` means that the owners sell, so the asset itself is left
 // out.
-std::vector<Stake> stakes_in(const ReadView& view, const std::string& asset,
-                             const std::string& grant);
+std::vector<RoyaltySource> royalty_sources_of(const ReadView& view, const std::string& asset,
+                                              const std::string& grant);
 
 // Whether a minimum price was agreed, and `price` is lower or in another currency.
 bool undercuts(const wire::Money& price, const wire::Money& agreed);
 
 // Refuses with kBelowLeastPrice if `price` is below a source's minimum, is in another currency than
 // that minimum, or is missing.
-Verdict require_least_price(const std::vector<Stake>& stakes, const wire::Money& price);
+Verdict require_minimum_price(const std::vector<RoyaltySource>& sources, const wire::Money& price);
 
 // Checks the terms of a grant that is made without an order. A licence must charge, for each use,
 // at least every minimum price that it inherits. The codes are kRevenueTermsInvalid,

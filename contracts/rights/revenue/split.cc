@@ -19,33 +19,34 @@ namespace {
 constexpr std::uint64_t kTurnStep = 6'181;
 
 Dues dues_in(const ReadView& view, const Context& context, const Earning& earning,
-             const wire::AssetRecord& asset, std::vector<Stake> stakes, DuesRounded rounded) {
+             const wire::AssetRecord& asset, std::vector<RoyaltySource> sources,
+             DuesRounded rounded) {
     const bool owners_sell = earning.seller.empty();
     // If the owners charge their own fee for a use, they get a royalty on a reseller's fee only
     // when their grant states one.
-    std::erase_if(stakes, [&](const Stake& stake) {
-        const bool is_stated = stake.terms && stake.terms->stated();
-        return !stake.is_source && (owners_sell || (earning.owners_charge_too && !is_stated));
+    std::erase_if(sources, [&](const RoyaltySource& source) {
+        const bool is_stated = source.terms && source.terms->stated();
+        return !source.is_input && (owners_sell || (earning.owners_charge_too && !is_stated));
     });
     const bool sells_alone = owners_sell && asset.owners_size() == 1;
-    return dues_of(view, context, asset, stakes,
+    return dues_of(view, context, asset, sources,
                    sells_alone ? asset.owners(0).organisation() : earning.seller, rounded);
 }
 
-bool pays_todays_owners(const Earning& earning, const std::vector<Stake>& stakes,
+bool pays_todays_owners(const Earning& earning, const std::vector<RoyaltySource>& sources,
                         const Dues& dues) {
     std::uint64_t sum = 0;
     for (const wire::SplitShare& share : earning.written) {
-        const auto is_its_own = [&](const Stake& stake) {
-            return share_of(*stake.record, share.organisation()) > 0;
+        const auto is_its_own = [&](const RoyaltySource& source) {
+            return share_of(*source.record, share.organisation()) > 0;
         };
-        if (share.part() == wire::OWNER && std::ranges::none_of(stakes, is_its_own)) {
+        if (share.part() == wire::OWNER && std::ranges::none_of(sources, is_its_own)) {
             return false;
         }
         sum += share.basis_points();
     }
     return sum == kBasisPointsWhole && !earning.seller.empty() &&
-           require_dues_met(earning.written, dues, stakes, earning.seller).passed();
+           require_dues_met(earning.written, dues, sources, earning.seller).passed();
 }
 
 Shares rounded_for_owners(const Earning& earning, const Dues& dues) {
@@ -109,38 +110,38 @@ std::vector<Amount> divide_among_owners(Amount sum, const wire::Split& split, st
 }  // namespace
 
 wire::Split split_of(const ReadView& view, const Context& context, const Earning& earning) {
-    return split_of(view, context, earning, stakes_in(view, earning.asset, earning.grant));
+    return split_of(view, context, earning, royalty_sources_of(view, earning.asset, earning.grant));
 }
 
 wire::Split split_of(const ReadView& view, const Context& context, const Earning& earning,
-                     const std::vector<Stake>& stakes) {
+                     const std::vector<RoyaltySource>& sources) {
     const auto asset = peek_asset(view, earning.asset);
-    const Dues least = dues_in(view, context, earning, *asset, stakes, DuesRounded::kDown);
-    const Dues rounded = dues_in(view, context, earning, *asset, stakes, DuesRounded::kUp);
+    const Dues least = dues_in(view, context, earning, *asset, sources, DuesRounded::kDown);
+    const Dues rounded = dues_in(view, context, earning, *asset, sources, DuesRounded::kUp);
     wire::Split split;
     split.set_seller(earning.seller);
     if (earning.seller.empty()) {
         *split.mutable_owners() = asset->owners();
     }
     *split.mutable_shares() =
-        pays_todays_owners(earning, stakes, least)
+        pays_todays_owners(earning, sources, least)
             ? rounded_for_owners(earning, rounded)
             : divided_anew(view, context, earning,
                            total_of(rounded) <= kBasisPointsWhole ? rounded : least);
-    level_minorities(split, view, context, *asset, stakes);
+    level_minorities(split, view, context, *asset, sources);
     return split;
 }
 
 Verdict check_earning(const ReadView& view, const Context& context, const Earning& earning,
-                      const std::vector<Stake>& stakes, Amount price) {
-    const Dues dues = dues_in(view, context, earning, *peek_asset(view, earning.asset), stakes,
+                      const std::vector<RoyaltySource>& sources, Amount price) {
+    const Dues dues = dues_in(view, context, earning, *peek_asset(view, earning.asset), sources,
                               DuesRounded::kDown);
     if (dues.size() > limits::kOwnersMax) {  // BOUND: balances that one payment writes
         return refuse(Code::kNoOwnerShare, {fact("other_owners", dues.size())},
                       {fact("at_most", limits::kOwnersMax)});
     }
     SANQUAN_TRY_PASS(require_payable(dues));
-    const wire::Split split = split_of(view, context, earning, stakes);
+    const wire::Split split = split_of(view, context, earning, sources);
     return require_every_owner_paid(price, portions_in(split.shares(), split.seller()));
 }
 

@@ -42,11 +42,11 @@ struct Earning {
 wire::Split split_of(const ReadView& view, const Context& context, const Earning& earning);
 // The same, for a caller that has already read the royalty sources.
 wire::Split split_of(const ReadView& view, const Context& context, const Earning& earning,
-                     const std::vector<Stake>& stakes);
+                     const std::vector<RoyaltySource>& sources);
 
 // Passes when `price` can pay every owner: kSharesExceedPrice, kShareRoundedAway, and kNoOwnerShare for too many owners.
 Verdict check_earning(const ReadView& view, const Context& context, const Earning& earning,
-                      const std::vector<Stake>& stakes, Amount price);
+                      const std::vector<RoyaltySource>& sources, Amount price);
 
 // Redirects an earning to the asset's owners, after its seller has sold the asset. Of the written
 // split, only the tax and the exchange's fee remain.

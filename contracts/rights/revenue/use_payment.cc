@@ -93,7 +93,7 @@ Verdict check_sale(const wire::RecordUse& operation, const std::vector<GrantLink
         return usable_by_buyer(view, context, grant.asset(), operation.purpose());
     }
     if (grant.right() == wire::USAGE && context.has(Change::kGateDecidesGiving)) {
-        return kPass;  // a door takes the use to the gate
+        return kPass;  // a postcondition asks the gate about the use
     }
     // A price that the licence names was judged when it was granted, perhaps before the franchise.
     if (grant.right() == wire::USAGE && !asks_for_payment(chain)) {

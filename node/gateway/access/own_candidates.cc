@@ -99,7 +99,7 @@ Status keep_own_grants(Candidates& candidates, const LedgerService& ledger, cons
     SANQUAN_TRY_ASSIGN(const auto codes, assets_read_in_full(candidates, ledger, viewer, {}));
     for (const std::string& code : codes) {
         lists.push_back(
-            candidates.listed("grant/", list(reports::subjects::Shelf::kLicences, code)));
+            candidates.listed("grant/", list(reports::subjects::ListKind::kLicences, code)));
     }
     candidates.keep(std::move(lists));
     return {};
@@ -126,8 +126,9 @@ void keep_own_customers(Candidates& candidates, const std::string& asset,
 }
 
 void keep_sellers_assets(Candidates& candidates, const std::string& seller) {
-    candidates.keep({candidates.filed("asset/", Facet::kParty, seller),
-                     candidates.listed("right/", list(reports::subjects::Shelf::kRights, seller))});
+    candidates.keep(
+        {candidates.filed("asset/", Facet::kParty, seller),
+         candidates.listed("right/", list(reports::subjects::ListKind::kRights, seller))});
 }
 
 Status keep_office_cases(Candidates& candidates, const LedgerService& ledger, const Call& call,

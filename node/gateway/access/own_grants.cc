@@ -26,7 +26,7 @@ std::optional<GrantsByTime> few_grants_naming(const ReadView& now, SubjectIndex&
     Candidates candidates(subjects);
     candidates.filter("grant/", Facet::kParty, organisation);
     candidates.keep(
-        {candidates.listed("grant/", list(reports::subjects::Shelf::kLicences, asset))});
+        {candidates.listed("grant/", list(reports::subjects::ListKind::kLicences, asset))});
     GrantsByTime found;
     for (std::string last; candidates.narrows() && found.size() <= OwnGrants::kPageMax;) {
         const auto id = candidates.after(last);

@@ -274,7 +274,7 @@ Result<Answer> list_alert_cases(const RouteContext& context, const Call& call,
     AlertIndex& index = context.indexes->alerts();
     const alerts::AlertId end{{period.to.height.next()}};
     const alerts::AlertId before = std::min(query.cursor.value_or(end), end);
-    // A desk asks only for its referrals. Unless it has some, the node need not look for alerts at all.
+    // An inbox asks only for its referrals. Unless it has some, the node need not look for alerts at all.
     std::vector<alerts::AlertId> ids = referred;
     if (!query.only_held) {
         SANQUAN_TRY(require_alerts(index, period.to.height));

@@ -1,4 +1,4 @@
-// Alerts as cases: newest first, counted, and with what the supervisors decided (docs/reference/journal.md).
+// Alerts as cases: newest first, counted, and with what the supervisors decided (docs/reference/cases.md).
 #pragma once
 
 #include "node/gateway/routes/routes.h"

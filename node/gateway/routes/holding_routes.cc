@@ -74,7 +74,7 @@ Result<Answer> list_holdings(const RouteContext& context, const Call& call, cons
     }
     namespace subjects = reports::subjects;
     SANQUAN_TRY_ASSIGN(const auto level, context.indexes->subjects().open());
-    const Bytes own = subjects::list(subjects::Shelf::kRights, viewer.organisation);
+    const Bytes own = subjects::list(subjects::ListKind::kRights, viewer.organisation);
     Page page{stamp_of(level.state), {}, cursor.value_or("")};
     while (page.items.size() < limit && page.scanned < kRightsReadMax) {
         SANQUAN_TRY_ASSIGN(const auto rights,

@@ -1,4 +1,4 @@
-// The journal, deals, statements, and the height of a date (docs/reference/journal.md).
+// The journal, deals, statements, and the height of a date (docs/reference/journal.md, deals.md, books.md).
 #include <boost/json/object.hpp>
 
 #include "ledger/base/number.h"

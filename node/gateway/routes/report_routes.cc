@@ -1,4 +1,4 @@
-// The reports of docs/reference/journal.md, and what waits for the caller.
+// The reports of docs/reference/reports.md, and what waits for the caller.
 
 #include <set>
 

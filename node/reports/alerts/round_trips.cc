@@ -7,7 +7,7 @@
 namespace sanquan::alerts {
 namespace {
 
-// BOUND: these keep the work per trade constant. docs/reference/journal.md states them.
+// BOUND: these keep the work per trade constant. docs/reference/alerts.md states them.
 constexpr std::size_t kRememberedSalesMax = 64;
 constexpr std::size_t kSearchedPartiesMax = 32;
 

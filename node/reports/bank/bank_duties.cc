@@ -17,7 +17,7 @@ namespace sanquan::reports {
 namespace {
 
 // A bank handles payouts by the file, so it gets one task for all that have the same status.
-struct PayoutPile {
+struct PayoutGroup {
     Amount sum;
     std::uint64_t due_ms = UINT64_MAX;
 
@@ -28,9 +28,9 @@ struct PayoutPile {
 };
 
 struct OpenPayouts {
-    PayoutPile requested;
-    PayoutPile filed;
-    PayoutPile sent_back;  // those of the above that return a receipt
+    PayoutGroup requested;
+    PayoutGroup filed;
+    PayoutGroup sent_back;  // those of the above that return a receipt
 };
 
 void add_clerk_duties(Agenda& agenda, const wire::CustodyRecord& account, const OpenPayouts& open) {
@@ -150,10 +150,10 @@ Status add_bank_duties(Agenda& agenda) {
     const auto note = [&](const std::string& id, const wire::PayoutRecord& payout) {
         add_payout_news(agenda, id, payout);
         if (is_open_payout(payout)) {
-            OpenPayouts& piles = open[keys::custody(payout.money().currency(), payout.bank())];
-            (payout.status() == wire::PAYOUT_FILED ? piles.filed : piles.requested).add(payout);
+            OpenPayouts& groups = open[keys::custody(payout.money().currency(), payout.bank())];
+            (payout.status() == wire::PAYOUT_FILED ? groups.filed : groups.requested).add(payout);
             if (payout.sends_back() != 0) {
-                piles.sent_back.add(payout);
+                groups.sent_back.add(payout);
             }
         }
     };

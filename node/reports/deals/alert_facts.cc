@@ -43,16 +43,16 @@ DealFacts facts_of_edition(const ReadView& state, const contracts::Context& now,
 }
 
 // The most that the owners would get of this order under a running grant to the same holder that allows it.
-Amount best_owners_part(const ReadView& state, const contracts::Stake& stake,
+Amount best_owners_part(const ReadView& state, const contracts::RoyaltySource& source,
                         const journal::Row& row) {
     using namespace contracts;
-    const int needed = stake.is_source ? wire::AGGREGATE : wire::LIST;
-    const auto held = or_blank(peek<tables::Right>(state, stake.asset, stake.terms->holder()));
+    const int needed = source.is_input ? wire::AGGREGATE : wire::LIST;
+    const auto held = or_blank(peek<tables::Right>(state, source.asset, source.terms->holder()));
     Amount best;
     // BOUND: limits::kHolderGrantsMax
     for (const std::string& id : held->grants()) {
         const auto terms = peek<tables::Revenue>(state, id);
-        if (!terms || id == stake.grant) {
+        if (!terms || id == source.grant) {
             continue;
         }
         const auto grant = peek_existing<tables::Grant>(state, id);
@@ -72,20 +72,21 @@ Amount best_owners_part(const ReadView& state, const contracts::Stake& stake,
 std::optional<alerts::Underpayment> underpayment_in(const ReadView& state,
                                                     const wire::CreateListing& listing,
                                                     const journal::Row& row) {
-    for (const contracts::Stake& stake : contracts::stakes_in(state, row.asset, listing.grant())) {
-        if (!stake.terms || contracts::share_of(*stake.record, row.seller) != 0) {
+    for (const contracts::RoyaltySource& source :
+         contracts::royalty_sources_of(state, row.asset, listing.grant())) {
+        if (!source.terms || contracts::share_of(*source.record, row.seller) != 0) {
             continue;
         }
         std::uint32_t points = 0;
         for (const wire::SplitShare& share : listing.split()) {
-            if (contracts::share_of(*stake.record, share.organisation()) != 0) {
+            if (contracts::share_of(*source.record, share.organisation()) != 0) {
                 points += share.basis_points();
             }
         }
         const Amount given =
-            row.amount->share_rounded_up(std::max(points, stake.terms->owners_basis_points()));
-        if (const Amount asked = best_owners_part(state, stake, row); given < asked) {
-            return {{stake.record->owners(0).organisation(), stake.grant, given, asked}};
+            row.amount->share_rounded_up(std::max(points, source.terms->owners_basis_points()));
+        if (const Amount asked = best_owners_part(state, source, row); given < asked) {
+            return {{source.record->owners(0).organisation(), source.grant, given, asked}};
         }
     }
     return std::nullopt;

@@ -1,4 +1,4 @@
-#include "node/reports/deals/sight.h"
+#include "node/reports/deals/deal_visibility.h"
 
 #include <algorithm>
 #include <utility>
@@ -27,7 +27,7 @@ bool is_recorded_payee(const ReadView& state, const std::string& order, const st
 
 }  // namespace
 
-bool Sight::oversees(const std::string& asset) {
+bool DealVisibility::oversees(const std::string& asset) {
     const auto [known, is_new] = assets_.try_emplace(asset);
     if (is_new) {
         known->second = source_.reader.sees_asset && source_.reader.sees_asset(asset);
@@ -35,7 +35,7 @@ bool Sight::oversees(const std::string& asset) {
     return known->second;
 }
 
-Sight::Level Sight::level_of(const Deal& deal) {
+DealVisibility::Level DealVisibility::level_of(const Deal& deal) {
     const std::string& reader = source_.reader.organisation;
     if (source_.reader.sees_everything || reader == deal.buyer || oversees(deal.asset)) {
         return Level::kWhole;
@@ -51,7 +51,7 @@ Sight::Level Sight::level_of(const Deal& deal) {
                : Level::kPayee;
 }
 
-bool Sight::admit(Deal& deal) {
+bool DealVisibility::admit(Deal& deal) {
     if (level_of(deal) != Level::kPayee) {
         return true;
     }
@@ -68,7 +68,7 @@ bool Sight::admit(Deal& deal) {
     return pays(deal.steps.front(), source_.reader.organisation);
 }
 
-void Sight::hide(Deal& deal) {
+void DealVisibility::hide(Deal& deal) {
     if (source_.reader.sees_everything) {
         return;
     }

@@ -10,9 +10,9 @@
 
 namespace sanquan::deals {
 
-class Sight {
+class DealVisibility {
   public:
-    explicit Sight(const reports::Source& source) : source_(source) {}
+    explicit DealVisibility(const reports::Source& source) : source_(source) {}
 
     // For the result of deal_of. It returns false if the reader sees nothing. A mere payee gets the step as a deal of
     // its own, because it may not learn which payments belong together.

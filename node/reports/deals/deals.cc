@@ -9,8 +9,8 @@
 #include "ledger/codec/state_asset.pb.h"
 #include "ledger/codec/state_market.pb.h"
 #include "node/reports/deals/advances.h"
+#include "node/reports/deals/deal_visibility.h"
 #include "node/reports/deals/parts.h"
-#include "node/reports/deals/sight.h"
 #include "node/reports/journal/rows_at.h"
 
 namespace sanquan::deals {
@@ -81,7 +81,7 @@ Status walk_rows(const reports::Source& source, const Query& query, const Page& 
 // Turns rows into the steps that one question asks for.
 struct Reading {
     Reading(const reports::Source& from, const Query& asked)
-        : source(from), query(asked), sight(from), advances(from, all_rows(from)) {}
+        : source(from), query(asked), visibility(from), advances(from, all_rows(from)) {}
 
     // The term is the same in all steps, so it is read once, and only for a deal that is shown.
     void complete(Deal& deal) const {
@@ -105,12 +105,12 @@ struct Reading {
             return std::nullopt;
         }
         advances.apply(*deal);
-        return sight.admit(*deal) ? std::move(deal) : std::nullopt;
+        return visibility.admit(*deal) ? std::move(deal) : std::nullopt;
     }
 
     const reports::Source& source;
     const Query& query;
-    Sight sight;
+    DealVisibility visibility;
     Advances advances;
 };
 
@@ -200,7 +200,7 @@ class Fold {
                 for (const Part& part : parts_unpaid(source.state, source.context, deal)) {
                     merge_part(deal.parts, part);
                 }
-                reading.sight.hide(deal);
+                reading.visibility.hide(deal);
                 if (is_listed(deal, deal.parts, reading.query.party)) {
                     reading.complete(deal);
                     shown.push_back(std::move(deal));
@@ -323,7 +323,7 @@ Result<std::vector<Deal>> deals_at(const reports::Source& source,
             continue;
         }
         // SECURITY: the answer would tell that a hidden row belongs to this deal.
-        reading.sight.hide(*cited);
+        reading.visibility.hide(*cited);
         if (cited->steps.empty()) {
             continue;
         }
@@ -347,7 +347,7 @@ Status page_of_steps(const reports::Source& source, const Query& query, Page& pa
         if (!deal) {
             return true;
         }
-        reading.sight.hide(*deal);
+        reading.visibility.hide(*deal);
         for (const Step& step : std::exchange(deal->steps, {})) {
             if (is_listed(*deal, step.parts, query.party)) {
                 reading.complete(*deal);

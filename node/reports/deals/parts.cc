@@ -64,7 +64,7 @@ class Promises {
         }
         owners_sell_ = grant.empty();
         if (!owners_sell_ || !deal.sources.empty()) {
-            stakes_ = contracts::stakes_in(state, deal.asset, grant);
+            sources_ = contracts::royalty_sources_of(state, deal.asset, grant);
         }
     }
 
@@ -116,27 +116,28 @@ class Promises {
     }
 
     // The state has only today's owners. A payment that reached none of them was made to the owner who gave the grant.
-    [[nodiscard]] Sum owned(const contracts::Stake& stake, const std::string& payee,
+    [[nodiscard]] Sum owned(const contracts::RoyaltySource& source, const std::string& payee,
                             const Payees& payees) const {
         const bool pays_owner = std::ranges::any_of(payees, [&](const accounting::Part& paid) {
             return paid.entry == Entry::kShare &&
-                   contracts::share_of(*stake.record, paid.payee) > 0;
+                   contracts::share_of(*source.record, paid.payee) > 0;
         });
-        return pays_owner ? contracts::share_of(*stake.record, payee)
-                          : kAllPoints * static_cast<Sum>(has_granted(stake, payee));
+        return pays_owner ? contracts::share_of(*source.record, payee)
+                          : kAllPoints * static_cast<Sum>(has_granted(source, payee));
     }
 
-    [[nodiscard]] bool has_granted(const contracts::Stake& stake, const std::string& payee) const {
-        return !stake.grant.empty() &&
-               contracts::term_chain(state_, stake.grant).back().record->grantor() == payee;
+    [[nodiscard]] bool has_granted(const contracts::RoyaltySource& source,
+                                   const std::string& payee) const {
+        return !source.grant.empty() &&
+               contracts::term_chain(state_, source.grant).back().record->grantor() == payee;
     }
 
-    [[nodiscard]] Sum points_of(const contracts::Stake& stake) const {
-        if (stake.terms) {
-            return stake.terms->owners_basis_points();
+    [[nodiscard]] Sum points_of(const contracts::RoyaltySource& source) const {
+        if (source.terms) {
+            return source.terms->owners_basis_points();
         }
-        const auto sharers =
-            std::ranges::count_if(stakes_, [](const contracts::Stake& one) { return !one.terms; });
+        const auto sharers = std::ranges::count_if(
+            sources_, [](const contracts::RoyaltySource& one) { return !one.terms; });
         return Sum{contracts::parameter(state_, now_, contracts::Parameter::kOwnersShareMin)} /
                std::max<Sum>(sharers, 1);
     }
@@ -146,14 +147,14 @@ class Promises {
         Weights stated;
         Weights defaults;
         Sum best_default = 0;
-        for (const contracts::Stake& stake : stakes_) {
-            const Sum share = owned(stake, payee, payees);
-            if (share == 0 || (stake.is_source && payee == deal_.seller)) {
+        for (const contracts::RoyaltySource& source : sources_) {
+            const Sum share = owned(source, payee, payees);
+            if (share == 0 || (source.is_input && payee == deal_.seller)) {
                 continue;
             }
-            const bool is_default = stake.terms && !stake.terms->stated();
-            Sum& best = (is_default ? defaults : stated)[stake.asset];
-            best = std::max(best, points_of(stake) * share / kAllPoints);
+            const bool is_default = source.terms && !source.terms->stated();
+            Sum& best = (is_default ? defaults : stated)[source.asset];
+            best = std::max(best, points_of(source) * share / kAllPoints);
             best_default = std::max(best_default, is_default ? best : 0);
         }
         const Sum excess = std::max<Sum>(best_default - total_weight(stated), 0);
@@ -165,9 +166,9 @@ class Promises {
 
     // Empty for an operator or a service provider, and where the records no longer tell.
     [[nodiscard]] std::string former_asset(const std::string& payee) const {
-        for (const contracts::Stake& stake : stakes_) {
-            if (payee != deal_.seller && has_granted(stake, payee)) {
-                return stake.asset;
+        for (const contracts::RoyaltySource& source : sources_) {
+            if (payee != deal_.seller && has_granted(source, payee)) {
+                return source.asset;
             }
         }
         const bool was_owner =
@@ -179,7 +180,7 @@ class Promises {
     const contracts::Context& now_;
     const Deal& deal_;
     wire::Split split_;
-    std::vector<contracts::Stake> stakes_;
+    std::vector<contracts::RoyaltySource> sources_;
     bool owners_sell_ = false;
 };
 

@@ -140,8 +140,9 @@ std::optional<Deal> terms_of(const ReadView& state, const journal::Row& row, Det
     deal.sector = deal.asset == row.asset ? row.sector : std::string(sector_of(deal.asset));
     if (!order_suffices(deal, detail) && contracts::exists(state, keys::derivation(deal.asset))) {
         std::set<std::string> sources;
-        for (const contracts::Stake& stake : contracts::stakes_in(state, deal.asset, "")) {
-            sources.insert(stake.asset);
+        for (const contracts::RoyaltySource& source :
+             contracts::royalty_sources_of(state, deal.asset, "")) {
+            sources.insert(source.asset);
         }
         deal.sources.assign(sources.begin(), sources.end());
     }

@@ -18,7 +18,7 @@
 namespace sanquan::steps {
 namespace {
 
-// BOUND: each request costs a read, and each person a trial.
+// BOUND: each request costs a read, and each person a dry run.
 constexpr std::uint64_t kDesensitisingRequestsMax = 256;
 constexpr std::size_t kNamedStaffMax = 8;
 
@@ -27,12 +27,12 @@ bool is_unprocessed_product(const wire::AssetRecord& asset) {
 }
 
 // A product of one source needs rules version 6.
-std::string desensitising_command(const Rehearsal& rehearsal, const wire::AssetRecord& asset) {
-    if (!rehearsal.now().has(contracts::Change::kProvision)) {
+std::string desensitising_command(const Simulation& simulation, const wire::AssetRecord& asset) {
+    if (!simulation.now().has(contracts::Change::kProvision)) {
         return "sanquan submit --example process_asset";
     }
     return std::string("sanquan sell MASKED-FILE ") +
-           (is_unprocessed_product(asset) ? "--asset " : "--from ") + rehearsal.question.asset +
+           (is_unprocessed_product(asset) ? "--asset " : "--from ") + simulation.question.asset +
            " --provider PROVIDER --tool TOOL --tool-version VERSION --price PRICE --term TERM";
 }
 
@@ -56,36 +56,36 @@ std::vector<std::string> credentialed_staff(const ReadView& view, TimeMs now,
 }
 
 // Returns the processing that the request holds, or will hold.
-wire::Operation take_providers_request(Rehearsal& rehearsal, const std::string& seller,
+wire::Operation take_providers_request(Simulation& simulation, const std::string& seller,
                                        const std::string& provider,
                                        const std::optional<Desensitising>& last) {
-    const Question& question = rehearsal.question;
+    const Question& question = simulation.question;
     if (last && last->is_open(question.block.time) && last->provider() == provider) {
-        rehearsal.done(Kind::kAskProvider);
+        simulation.done(Kind::kAskProvider);
         return last->terms.operations(0);
     }
     Step step{Kind::kAskProvider, State::kReady, {seller}, provider};
     step.needs = {"tool", "tool_version", "output"};
     wire::SubmitDraft& draft = *step.operation.mutable_submit_draft();
     draft = make_desensitising_request(question.asset, last ? last->number + 1 : 1, provider,
-                                       rehearsal.asset().content());
+                                       simulation.asset().content());
     draft.set_expires_ms(question.block.time.value + kDesensitisingRequestMs);
     wire::Operation work = draft.operations(0);
-    wire::ProcessingStep& rehearsed = *work.mutable_process_asset()->mutable_steps(0);
-    rehearsed.set_tool("tool");
-    rehearsed.set_tool_version("1");
-    rehearsed.set_output(Bytes(kDigestBytes, 'y'));
-    rehearsal.steps.push_back(std::move(step));
+    wire::ProcessingStep& simulated = *work.mutable_process_asset()->mutable_steps(0);
+    simulated.set_tool("tool");
+    simulated.set_tool_version("1");
+    simulated.set_output(Bytes(kDigestBytes, 'y'));
+    simulation.steps.push_back(std::move(step));
     return work;
 }
 
 // The provider assigns its staff when it signs, and the seller's program fills in the contract.
-void take_providers_papers(Rehearsal& rehearsal, const std::string& seller,
+void take_providers_papers(Simulation& simulation, const std::string& seller,
                            const std::string& provider, const wire::Operation& work) {
-    const Question& question = rehearsal.question;
+    const Question& question = simulation.question;
     const auto staff = credentialed_staff(question.state, question.block.time, provider);
-    const std::size_t earlier = rehearsal.steps.size();
-    rehearsal.require([&](const ReadView& state, const contracts::Context& then) {
+    const std::size_t earlier = simulation.steps.size();
+    simulation.require([&](const ReadView& state, const contracts::Context& then) {
         Overlay scratch(state);
         if (!staff.empty()) {
             // If this is refused, the processing's own refusal says better why.
@@ -95,7 +95,7 @@ void take_providers_papers(Rehearsal& rehearsal, const std::string& seller,
         }
         return carry_out(scratch, then, {seller, provider}, work);
     });
-    for (Step& step : std::span(rehearsal.steps).subspan(earlier)) {
+    for (Step& step : std::span(simulation.steps).subspan(earlier)) {
         if (step.form == kOutsourcingForm) {
             step = {.kind = Kind::kContract,
                     .state = staff.empty() ? State::kLater : State::kReady,
@@ -105,7 +105,7 @@ void take_providers_papers(Rehearsal& rehearsal, const std::string& seller,
                     .needs = {"evidence"}};
         }
     }
-    std::erase_if(rehearsal.steps,
+    std::erase_if(simulation.steps,
                   [](const Step& step) { return step.form == kStaffAssignmentForm; });
 }
 
@@ -164,33 +164,33 @@ std::vector<Step> providers_steps(const ReadView& view, const contracts::Context
     return {};
 }
 
-bool take_desensitising(Rehearsal& rehearsal, const std::string& seller) {
-    const Question& question = rehearsal.question;
+bool take_desensitising(Simulation& simulation, const std::string& seller) {
+    const Question& question = simulation.question;
     const wire::AssetRecord asset = contracts::load_asset(question.state, question.asset);
     const auto last = find_desensitising(question.state, question.asset, asset);
     std::string provider = is_unprocessed_product(asset) ? question.intent.provider : "";
     provider = provider.empty() && last ? last->provider() : provider;
-    if (provider.empty() && rehearsal.asset().source_class() != wire::PERSONAL_DATA) {
+    if (provider.empty() && simulation.asset().source_class() != wire::PERSONAL_DATA) {
         return false;
     }
     if (provider.empty() && asset.desensitised()) {
-        rehearsal.done(Kind::kDesensitise);
+        simulation.done(Kind::kDesensitise);
         return true;
     }
     Step step{.kind = Kind::kDesensitise,
               .by = {seller},
-              .detail = desensitising_command(rehearsal, asset)};
+              .detail = desensitising_command(simulation, asset)};
     // SECURITY: outsiders learn nothing about the draft.
     if (!provider.empty() && question.insight != Insight::kPublic) {
-        const wire::Operation work = take_providers_request(rehearsal, seller, provider, last);
+        const wire::Operation work = take_providers_request(simulation, seller, provider, last);
         const bool is_ready = last && last->provider() == provider &&
-                              !providers_steps(question.state, rehearsal.now(), *last).empty();
+                              !providers_steps(question.state, simulation.now(), *last).empty();
         if (!is_ready) {
-            take_providers_papers(rehearsal, seller, provider, work);
+            take_providers_papers(simulation, seller, provider, work);
         }
         step = {Kind::kConfirmWork, is_ready ? State::kReady : State::kLater, {provider}};
     }
-    rehearsal.assume(std::move(step), [&](wire::AssetRecord& record) {
+    simulation.assume(std::move(step), [&](wire::AssetRecord& record) {
         record.set_stage(std::max(record.stage(), wire::PROCESSED));
         record.set_desensitised(true);
         contracts::reopen_reviews(record, question.block.time);

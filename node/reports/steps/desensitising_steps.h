@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "ledger/codec/state_party.pb.h"
-#include "node/reports/steps/rehearsal.h"
+#include "node/reports/steps/simulation.h"
 
 namespace sanquan::steps {
 
@@ -33,6 +33,6 @@ std::vector<Step> providers_steps(const ReadView& view, const contracts::Context
                                   const Desensitising& request);
 
 // The steps of the stage of processing, if the data needs or has a provider. Returns whether it does.
-bool take_desensitising(Rehearsal& rehearsal, const std::string& seller);
+bool take_desensitising(Simulation& simulation, const std::string& seller);
 
 }  // namespace sanquan::steps

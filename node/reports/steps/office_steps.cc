@@ -23,26 +23,26 @@
 namespace sanquan::steps {
 namespace {
 
-// A rehearsed review must outlast the rehearsal, and stay within the shortest term that a network can set.
-constexpr std::uint64_t kRehearsedReviewMs = 1'000;
+// A simulated review must outlast the simulation, and stay within the shortest term that a network can set.
+constexpr std::uint64_t kSimulatedReviewMs = 1'000;
 
 // The responsible offices come first, and then those that may stand in for them.
 template <typename IsResponsible, typename StandsIn>
-std::vector<std::string> deciders(const Rehearsal& rehearsal, const IsResponsible& is_responsible,
+std::vector<std::string> deciders(const Simulation& simulation, const IsResponsible& is_responsible,
                                   const StandsIn& stands_in) {
-    auto offices = rehearsal.offices(is_responsible);
-    const auto others = rehearsal.offices([&](const contracts::Context& office) {
+    auto offices = simulation.offices(is_responsible);
+    const auto others = simulation.offices([&](const contracts::Context& office) {
         return !is_responsible(office) && stands_in(office);
     });
     offices.insert(offices.end(), others.begin(), others.end());
     return offices;
 }
 
-std::vector<std::string> assessors(const Rehearsal& rehearsal, const wire::AssetRecord& asset,
+std::vector<std::string> assessors(const Simulation& simulation, const wire::AssetRecord& asset,
                                    std::uint64_t due_ms) {
-    const Question& question = rehearsal.question;
+    const Question& question = simulation.question;
     return deciders(
-        rehearsal,
+        simulation,
         [&](const contracts::Context& office) {
             return assessor(question.state, office, question.asset, asset).passed();
         },
@@ -66,60 +66,60 @@ contracts::Verdict check_unhindered(const ReadView& state, const contracts::Cont
     return verdict.refused() ? verdict : require_not_frozen(state, context, keys::asset(code));
 }
 
-void take_obstacles(Rehearsal& rehearsal, const wire::AssetRecord& asset) {
-    const std::string& code = rehearsal.question.asset;
+void take_obstacles(Simulation& simulation, const wire::AssetRecord& asset) {
+    const std::string& code = simulation.question.asset;
     if (asset.status() == wire::ASSET_OBJECTED && asset.open_objections() > 0) {
         const auto may_decide = [&](const contracts::Context& office) {
-            return impartial_authority(rehearsal.question.state, office, code, asset).passed();
+            return impartial_authority(simulation.question.state, office, code, asset).passed();
         };
-        rehearsal.halt({Kind::kObjection, State::kReady, rehearsal.offices(may_decide)});
+        simulation.halt({Kind::kObjection, State::kReady, simulation.offices(may_decide)});
     }
-    rehearsal.require([&](const ReadView& state, const contracts::Context& context) {
+    simulation.require([&](const ReadView& state, const contracts::Context& context) {
         return check_unhindered(state, context, code, asset);
     });
 }
 
-void take_grading(Rehearsal& rehearsal, const wire::AssetRecord& asset) {
-    const Question& question = rehearsal.question;
+void take_grading(Simulation& simulation, const wire::AssetRecord& asset) {
+    const Question& question = simulation.question;
     if (asset.level_reviewed() &&
-        !series_lacks(rehearsal.scratch(), rehearsal.now(), question.asset).grading) {
-        rehearsal.done(Kind::kGrade);
+        !series_lacks(simulation.scratch(), simulation.now(), question.asset).grading) {
+        simulation.done(Kind::kGrade);
         return;
     }
     Step step{.kind = Kind::kGrade, .needs = {"evidence"}};
     // Nobody stands in for a second grading.
-    step.by = asset.level_reviewed() ? rehearsal.offices([&](const contracts::Context& office) {
+    step.by = asset.level_reviewed() ? simulation.offices([&](const contracts::Context& office) {
         return assessor(question.state, office, question.asset, asset).passed();
     })
-                                     : assessors(rehearsal, asset, asset.notice_ends_ms());
+                                     : assessors(simulation, asset, asset.notice_ends_ms());
     step.operation.mutable_review_grading()->set_asset(question.asset);
     step.operation.mutable_review_grading()->set_level(asset.level());
     wire::Operation move = step.operation;
     move.mutable_review_grading()->set_evidence(Bytes(kDigestBytes, 'x'));
-    rehearsal.play(std::move(step), move);
+    simulation.play(std::move(step), move);
 }
 
-void take_certificate(Rehearsal& rehearsal, const wire::AssetRecord& asset) {
-    if (rehearsal.time_ms() < asset.certificate_until_ms()) {
-        rehearsal.done(Kind::kCertify);
+void take_certificate(Simulation& simulation, const wire::AssetRecord& asset) {
+    if (simulation.time_ms() < asset.certificate_until_ms()) {
+        simulation.done(Kind::kCertify);
         return;
     }
     const std::uint64_t due_ms =
         asset.certificate().empty() ? asset.notice_ends_ms() : asset.certificate_until_ms();
     wire::Operation move;
-    move.mutable_certify_asset()->set_asset(rehearsal.question.asset);
-    rehearsal.play({.kind = Kind::kCertify,
-                    .by = assessors(rehearsal, asset, due_ms),
-                    .not_before_ms = due_ms,
-                    .operation = move},
-                   move);
+    move.mutable_certify_asset()->set_asset(simulation.question.asset);
+    simulation.play({.kind = Kind::kCertify,
+                     .by = assessors(simulation, asset, due_ms),
+                     .not_before_ms = due_ms,
+                     .operation = move},
+                    move);
 }
 
 // Fills in what the signer of a review would.
-wire::Operation with_rehearsed_fields(const Rehearsal& rehearsal, wire::Operation move) {
+wire::Operation with_simulated_fields(const Simulation& simulation, wire::Operation move) {
     if (move.has_record_review()) {
         move.mutable_record_review()->set_evidence(Bytes(kDigestBytes, 'x'));
-        move.mutable_record_review()->set_valid_until_ms(rehearsal.time_ms() + kRehearsedReviewMs);
+        move.mutable_record_review()->set_valid_until_ms(simulation.time_ms() + kSimulatedReviewMs);
     }
     return move;
 }
@@ -141,22 +141,22 @@ struct Review {
     std::string sector = {};  // of the role
 };
 
-void take_review(Rehearsal& rehearsal, const wire::AssetRecord& asset, const Review& review) {
-    const Question& question = rehearsal.question;
+void take_review(Simulation& simulation, const wire::AssetRecord& asset, const Review& review) {
+    const Question& question = simulation.question;
     const std::string of_source = review.kind == wire::SECTOR_REVIEW ? review.sector : "";
     const wire::ReviewMark* mark = contracts::find_review(asset, review.kind, of_source);
     const bool is_owed_to_series =
         review.kind == wire::SECRECY &&
-        series_lacks(rehearsal.scratch(), rehearsal.now(), question.asset).review;
-    if (mark != nullptr && mark->passed() && rehearsal.time_ms() < mark->valid_until_ms() &&
+        series_lacks(simulation.scratch(), simulation.now(), question.asset).review;
+    if (mark != nullptr && mark->passed() && simulation.time_ms() < mark->valid_until_ms() &&
         !is_owed_to_series) {
-        rehearsal.done(review.step);
+        simulation.done(review.step);
         return;
     }
     Step step{.kind = review.step, .state = State::kReady, .needs = {"evidence", "valid_until_ms"}};
     const wire::AssetRecord present = contracts::load_asset(question.state, question.asset);
     step.by = deciders(
-        rehearsal,
+        simulation,
         [&](const contracts::Context& office) {
             return holds_role(question.state, office, office.sender, review.role, review.sector);
         },
@@ -171,29 +171,29 @@ void take_review(Rehearsal& rehearsal, const wire::AssetRecord& asset, const Rev
     verdict.set_kind(review.kind);
     verdict.set_passed(true);
     verdict.set_sector(of_source);
-    const wire::Operation move = with_rehearsed_fields(rehearsal, step.operation);
+    const wire::Operation move = with_simulated_fields(simulation, step.operation);
     // The ledger would take a new verdict after a negative one, but no office owes it.
     const bool is_pointless = asset.level() >= wire::CORE || contracts::has_ended(asset.status()) ||
                               contracts::no_negative_review(question.asset, asset).refused();
-    rehearsal.play(std::move(step), move);
-    if (State& state = rehearsal.steps.back().state;
-        state == State::kReady && (rehearsal.awaits_content() || is_pointless)) {
+    simulation.play(std::move(step), move);
+    if (State& state = simulation.steps.back().state;
+        state == State::kReady && (simulation.awaits_content() || is_pointless)) {
         state = State::kLater;
     }
 }
 
-void take_edition(Rehearsal& rehearsal, std::uint32_t number, std::vector<std::string> by) {
-    const wire::Operation move = edition_approval(rehearsal.question.asset, number);
-    rehearsal.play({.kind = Kind::kEditionReview,
-                    .by = std::move(by),
-                    .detail = std::to_string(number),
-                    .operation = move},
-                   move);
+void take_edition(Simulation& simulation, std::uint32_t number, std::vector<std::string> by) {
+    const wire::Operation move = edition_approval(simulation.question.asset, number);
+    simulation.play({.kind = Kind::kEditionReview,
+                     .by = std::move(by),
+                     .detail = std::to_string(number),
+                     .operation = move},
+                    move);
 }
 
-// Each decision stands alone, so the reader's own are tried without a rehearsal.
+// Each decision stands alone, so the reader's own are tried without a simulation.
 std::vector<Step> own_edition_steps(const Question& question) {
-    const Rehearsal present(question);
+    const Simulation present(question);
     const auto series = contracts::series_of(question.state, question.asset);
     std::vector<Step> steps;
     const auto add = [&](Kind kind, std::uint32_t number) {
@@ -214,76 +214,76 @@ std::vector<Step> own_edition_steps(const Question& question) {
     return steps;
 }
 
-std::vector<Step> readers_own(Rehearsal& rehearsal) {
-    std::erase_if(rehearsal.steps, [&](const Step& step) {
+std::vector<Step> readers_own(Simulation& simulation) {
+    std::erase_if(simulation.steps, [&](const Step& step) {
         return (step.state != State::kReady && step.state != State::kWaiting) ||
                step.kind == Kind::kObjection ||
-               std::ranges::count(step.by, rehearsal.question.reader) == 0;
+               std::ranges::count(step.by, simulation.question.reader) == 0;
     });
-    return std::move(rehearsal.steps);
+    return std::move(simulation.steps);
 }
 
 }  // namespace
 
-void take_certification(Rehearsal& rehearsal) {
-    const wire::AssetRecord asset = rehearsal.asset();
-    take_obstacles(rehearsal, asset);
-    take_grading(rehearsal, asset);
-    take_certificate(rehearsal, asset);
+void take_certification(Simulation& simulation) {
+    const wire::AssetRecord asset = simulation.asset();
+    take_obstacles(simulation, asset);
+    take_grading(simulation, asset);
+    take_certificate(simulation, asset);
 }
 
-void take_reviews(Rehearsal& rehearsal, const std::vector<std::string>& purposes) {
-    const Question& question = rehearsal.question;
-    const wire::AssetRecord asset = rehearsal.asset();
-    take_review(rehearsal, asset, {Kind::kSecrecyReview, wire::SECRECY, wire::SECRECY_AUTHORITY});
+void take_reviews(Simulation& simulation, const std::vector<std::string>& purposes) {
+    const Question& question = simulation.question;
+    const wire::AssetRecord asset = simulation.asset();
+    take_review(simulation, asset, {Kind::kSecrecyReview, wire::SECRECY, wire::SECRECY_AUTHORITY});
     if (static_cast<std::uint64_t>(asset.level()) >=
-        parameter(question.state, rehearsal.now(), contracts::Parameter::kSecurityReviewLevel)) {
-        take_review(rehearsal, asset,
+        parameter(question.state, simulation.now(), contracts::Parameter::kSecurityReviewLevel)) {
+        take_review(simulation, asset,
                     {Kind::kSecurityReview, wire::SECURITY_REVIEW, wire::CYBER_SECURITY_AUTHORITY});
     }
     if (asset.derived()) {
         const auto made = contracts::load_existing<wire::DerivationRecord>(
             question.state, keys::derivation(question.asset));
         for (const std::string& sector : made.foreign_sectors()) {
-            take_review(rehearsal, asset,
+            take_review(simulation, asset,
                         {Kind::kSectorReview, wire::SECTOR_REVIEW, wire::SECTOR_AUTHORITY, sector});
         }
     }
     const auto lacks_ethics = [&](const std::string& purpose) {
-        return ethics_reviewed(rehearsal.scratch(), rehearsal.now(), question.asset, purpose)
+        return ethics_reviewed(simulation.scratch(), simulation.now(), question.asset, purpose)
             .refused();
     };
     if (std::ranges::any_of(purposes, lacks_ethics)) {
-        take_review(rehearsal, asset,
+        take_review(simulation, asset,
                     {Kind::kEthicsReview, wire::ETHICS, wire::SECTOR_AUTHORITY,
                      std::string(sector_of(question.asset))});
     }
 }
 
-void take_first_edition(Rehearsal& rehearsal) {
-    const Question& question = rehearsal.question;
-    const auto series = contracts::series_of(rehearsal.scratch(), question.asset);
+void take_first_edition(Simulation& simulation) {
+    const Question& question = simulation.question;
+    const auto series = contracts::series_of(simulation.scratch(), question.asset);
     if (series->waiting().empty() ||
-        contracts::newest_on_sale(rehearsal.scratch(), question.asset) != 0) {
+        contracts::newest_on_sale(simulation.scratch(), question.asset) != 0) {
         return;
     }
     const auto edition =
-        contracts::find_edition(rehearsal.scratch(), question.asset, series->waiting(0));
+        contracts::find_edition(simulation.scratch(), question.asset, series->waiting(0));
     for (const int role : edition->awaits()) {
-        take_edition(rehearsal, edition->number(),
-                     rehearsal.offices([&](const contracts::Context& office) {
+        take_edition(simulation, edition->number(),
+                     simulation.offices([&](const contracts::Context& office) {
                          return holds_office_for(question.state, office, question.asset,
                                                  static_cast<wire::Role>(role));
                      }));
     }
 }
 
-void take_approval(Rehearsal& rehearsal, const wire::ListingRecord& listing) {
+void take_approval(Simulation& simulation, const wire::ListingRecord& listing) {
     Step step{Kind::kApprove};
     const std::string& exchange = listing.terms().exchange();
-    step.by = rehearsal.offices([&](const contracts::Context& office) {
+    step.by = simulation.offices([&](const contracts::Context& office) {
         return office.sender != exchange && !listing.id().empty() &&
-               replaces_silent_exchange(rehearsal.question.state, office, listing);
+               replaces_silent_exchange(simulation.question.state, office, listing);
     });
     if (!exchange.empty()) {
         step.by.insert(step.by.begin(), exchange);
@@ -291,27 +291,27 @@ void take_approval(Rehearsal& rehearsal, const wire::ListingRecord& listing) {
     wire::Operation move;
     move.mutable_change_listing()->set_listing(listing.id());
     move.mutable_change_listing()->set_change(wire::APPROVE);
-    if (contracts::exists(rehearsal.question.state, keys::listing(listing.id()))) {
+    if (contracts::exists(simulation.question.state, keys::listing(listing.id()))) {
         step.operation = move;
     }
-    rehearsal.play(std::move(step), move);
+    simulation.play(std::move(step), move);
 }
 
 std::vector<Step> office_steps(const Question& question) {
-    Rehearsal rehearsal(question);
-    take_certification(rehearsal);
-    if (!is_reviewed_in_products(question.state, rehearsal.now(), question.asset)) {
-        take_reviews(rehearsal, {});
+    Simulation simulation(question);
+    take_certification(simulation);
+    if (!is_reviewed_in_products(question.state, simulation.now(), question.asset)) {
+        take_reviews(simulation, {});
     }
     if (const auto provision = visible_provision(question)) {
-        take_channel(rehearsal, *provision);
+        take_channel(simulation, *provision);
     }
-    std::vector<Step> steps = readers_own(rehearsal);
+    std::vector<Step> steps = readers_own(simulation);
     std::ranges::move(own_edition_steps(question), std::back_inserter(steps));
     if (const auto request = find_desensitising(
             question.state, question.asset, *contracts::peek_asset(question.state, question.asset));
         request && request->provider() == question.reader) {
-        std::ranges::move(providers_steps(question.state, rehearsal.now(), *request),
+        std::ranges::move(providers_steps(question.state, simulation.now(), *request),
                           std::back_inserter(steps));
     }
     return steps;
@@ -328,14 +328,14 @@ void add_renewal(const Question& question, const wire::Operation& renewal,
         return other.kind == step.kind &&
                other.operation.record_review().sector() == renewal.record_review().sector();
     };
-    Rehearsal rehearsal(question);
+    Simulation simulation(question);
     // A negative verdict, also an inherited one, is lifted by an appeal and never in passing.
     if (std::ranges::any_of(steps, is_same) ||
-        contracts::no_negative_review(question.asset, rehearsal.asset()).refused()) {
+        contracts::no_negative_review(question.asset, simulation.asset()).refused()) {
         return;
     }
-    rehearsal.play(std::move(step), with_rehearsed_fields(rehearsal, renewal));
-    std::ranges::move(readers_own(rehearsal), std::back_inserter(steps));
+    simulation.play(std::move(step), with_simulated_fields(simulation, renewal));
+    std::ranges::move(readers_own(simulation), std::back_inserter(steps));
 }
 
 std::vector<Step> approval_steps(const Question& question, const wire::ListingRecord& listing) {
@@ -343,9 +343,9 @@ std::vector<Step> approval_steps(const Question& question, const wire::ListingRe
         question.block.time.value >= listing.terms().valid_until_ms()) {
         return {};
     }
-    Rehearsal rehearsal(question);
-    take_approval(rehearsal, listing);
-    return readers_own(rehearsal);
+    Simulation simulation(question);
+    take_approval(simulation, listing);
+    return readers_own(simulation);
 }
 
 }  // namespace sanquan::steps

@@ -4,18 +4,18 @@
 #include <string>
 #include <vector>
 
-#include "node/reports/steps/rehearsal.h"
+#include "node/reports/steps/simulation.h"
 
 namespace sanquan::steps {
 
 // Objections and stops, then the grading and the certificate.
-void take_certification(Rehearsal& rehearsal);
+void take_certification(Simulation& simulation);
 
-void take_reviews(Rehearsal& rehearsal, const std::vector<std::string>& purposes);
+void take_reviews(Simulation& simulation, const std::vector<std::string>& purposes);
 
 // The review of a series' oldest waiting edition, if no other is on sale.
-void take_first_edition(Rehearsal& rehearsal);
+void take_first_edition(Simulation& simulation);
 
-void take_approval(Rehearsal& rehearsal, const wire::ListingRecord& listing);
+void take_approval(Simulation& simulation, const wire::ListingRecord& listing);
 
 }  // namespace sanquan::steps

@@ -12,8 +12,8 @@
 #include "ledger/model/asset_code.h"
 #include "ledger/model/state_keys.h"
 #include "node/reports/steps/dry_run.h"
-#include "node/reports/steps/rehearsal.h"
 #include "node/reports/steps/seller_choice.h"
+#include "node/reports/steps/simulation.h"
 
 namespace sanquan::steps {
 namespace {
@@ -43,7 +43,7 @@ std::string find_aggregating_grant(const Question& question, const contracts::Co
 }
 
 // A product is guarded as strictly as its strictest source. An imported entry without a class counts as public data.
-wire::RegisterAsset rehearsed_product(const Question& question, const ProductIdea& idea) {
+wire::RegisterAsset simulated_product(const Question& question, const ProductIdea& idea) {
     wire::RegisterAsset product;
     wire::Dataset& dataset = *product.mutable_dataset();
     dataset.set_catalogue(question.reader);
@@ -80,11 +80,11 @@ wire::RegisterAsset rehearsed_product(const Question& question, const ProductIde
     return product;
 }
 
-contracts::Verdict rehearse_registration(const Question& question, const ProductIdea& idea,
+contracts::Verdict simulate_registration(const Question& question, const ProductIdea& idea,
                                          Overlay& scratch, ProductPreview& preview,
                                          std::string& code) {
-    const Rehearsal present(question);
-    *preview.registration.mutable_output() = rehearsed_product(question, idea);
+    const Simulation present(question);
+    *preview.registration.mutable_output() = simulated_product(question, idea);
     for (const std::string& source : idea.sources) {
         const std::string grant = find_aggregating_grant(question, present.now(), source);
         if (grant.empty()) {
@@ -112,7 +112,7 @@ ProductPreview preview_product(const Question& question, const ProductIdea& idea
     ProductPreview preview;
     Overlay scratch(question.state);
     std::string code;
-    if (const auto verdict = rehearse_registration(question, idea, scratch, preview, code);
+    if (const auto verdict = simulate_registration(question, idea, scratch, preview, code);
         verdict.refused()) {
         preview.way.steps.push_back({.state = State::kBlocked, .refusal = verdict.refusal()});
         return preview;
@@ -121,14 +121,14 @@ ProductPreview preview_product(const Question& question, const ProductIdea& idea
                         question.reader, Insight::kWhole, question.intent};
     registered.intent.seller = question.reader;
     preview.way = find_way(registered);
-    const auto stakes = contracts::stakes_in(scratch, code, {});
+    const auto sources = contracts::royalty_sources_of(scratch, code, {});
     // A way that is blocked early has no split, but the shares may be just what blocks it.
     if (preview.way.dues.empty()) {
-        const Rehearsal present(registered);
+        const Simulation present(registered);
         preview.way.dues =
-            dues_of(scratch, present.now(), present.asset(), stakes, question.reader);
+            dues_of(scratch, present.now(), present.asset(), sources, question.reader);
     }
-    preview.least_price = least_price_of(stakes);
+    preview.minimum_price = minimum_price_of(sources);
     std::erase_if(preview.way.steps, [](const Step& step) { return step.state == State::kDone; });
     // Somebody else may get this code first.
     for (Step& step : preview.way.steps) {

@@ -1,4 +1,4 @@
-// What a product would owe and need, before it is registered. The registration is rehearsed too. Pure.
+// What a product would owe and need, before it is registered. The registration is simulated too. Pure.
 #pragma once
 
 #include <set>
@@ -20,7 +20,7 @@ struct ProductIdea {
 struct ProductPreview {
     std::vector<wire::Operation> first;  // they precede the registration
     wire::AggregateAssets registration;
-    wire::Money least_price;
+    wire::Money minimum_price;
     Way way;  // its steps have no operations, and their commands say PRODUCT for the code
 };
 

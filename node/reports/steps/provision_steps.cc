@@ -70,18 +70,18 @@ std::optional<Step> state_intent(const Question& question, Overlay& scratch) {
     return std::nullopt;
 }
 
-void take_sharing(Rehearsal& rehearsal, const contracts::Provision& provision,
+void take_sharing(Simulation& simulation, const contracts::Provision& provision,
                   const std::vector<std::string>& owners) {
-    const Question& question = rehearsal.question;
+    const Question& question = simulation.question;
     if (question.insight != Insight::kWhole) {
         return;
     }
-    const contracts::Context now = rehearsal.now();
+    const contracts::Context now = simulation.now();
     const auto take = [&](Kind kind, bool is_done, const wire::Operation& move) {
         if (is_done) {
-            rehearsal.done(kind);
+            simulation.done(kind);
         } else {
-            rehearsal.play({.kind = kind, .by = owners, .operation = move}, move);
+            simulation.play({.kind = kind, .by = owners, .operation = move}, move);
         }
     };
     for (const std::string& office : provision.offices) {
@@ -93,36 +93,36 @@ void take_sharing(Rehearsal& rehearsal, const contracts::Provision& provision,
              free_licence(question.state, now, question.asset, office));
     }
     // The ledger would take a consent before the certificate, but it is signed with its licence.
-    const bool shares_later = std::ranges::any_of(rehearsal.steps, [](const Step& step) {
+    const bool shares_later = std::ranges::any_of(simulation.steps, [](const Step& step) {
         return step.kind == Kind::kShare && step.state == State::kLater;
     });
-    for (Step& step : rehearsal.steps) {
+    for (Step& step : simulation.steps) {
         if (shares_later && step.kind == Kind::kConsent && step.state == State::kReady) {
             step.state = State::kLater;
         }
     }
 }
 
-void take_entrusting(Rehearsal& rehearsal, const contracts::Provision& provision,
+void take_entrusting(Simulation& simulation, const contracts::Provision& provision,
                      const std::vector<std::string>& owners) {
-    const Question& question = rehearsal.question;
+    const Question& question = simulation.question;
     const std::string& code = question.asset;
-    const contracts::Context now = rehearsal.now();
+    const contracts::Context now = simulation.now();
     const auto [status, successor] = entrusting_of(question.state, now, code, provision);
     if (status == Entrusting::Status::kLapsed && successor != provision.platform) {
-        rehearsal.steps.push_back(
+        simulation.steps.push_back(
             {Kind::kEntrustAgain, successor.empty() ? State::kLater : State::kReady, owners});
         return;
     }
     const auto asset = contracts::peek_asset(question.state, code);
     const auto take = [&](Kind kind, bool is_done, const wire::Operation& move) {
         if (is_done) {
-            rehearsal.done(kind);
+            simulation.done(kind);
             return;
         }
-        rehearsal.play({.kind = kind, .by = owners, .operation = move}, move);
+        simulation.play({.kind = kind, .by = owners, .operation = move}, move);
         // The ledger would take the consent earlier, but all three are signed together.
-        if (State& state = rehearsal.steps.back().state;
+        if (State& state = simulation.steps.back().state;
             state == State::kReady && !contracts::is_certified(asset->status())) {
             state = State::kLater;
         }
@@ -135,7 +135,7 @@ void take_entrusting(Rehearsal& rehearsal, const contracts::Provision& provision
          entrusting_operation(question.state, now, code, provision));
     // The step stays done, because the owners need not renew.
     if (status == Entrusting::Status::kEntrusted && !successor.empty()) {
-        rehearsal.steps.back().operation =
+        simulation.steps.back().operation =
             entrusting_operation(question.state, now, code, provision);
     }
     wire::Operation licensing;
@@ -143,17 +143,17 @@ void take_entrusting(Rehearsal& rehearsal, const contracts::Provision& provision
     take(Kind::kEntrustLicense, asset->stage() >= wire::LICENSED, licensing);
 }
 
-void take_channel(Rehearsal& rehearsal, const contracts::Provision& provision) {
-    const Question& question = rehearsal.question;
+void take_channel(Simulation& simulation, const contracts::Provision& provision) {
+    const Question& question = simulation.question;
     if (!provision.refusal.empty()) {
         const auto refused = contracts::refuse(Code::kProvisionRefused,
                                                {contracts::fact("reason", provision.refusal)});
-        rehearsal.halt(
+        simulation.halt(
             {.kind = Kind::kChannel, .state = State::kBlocked, .refusal = refused.refusal()});
         return;
     }
     if (!provision.awaits_authority) {
-        rehearsal.done(Kind::kChannel);
+        simulation.done(Kind::kChannel);
         return;
     }
     const auto is_authority = [&](const contracts::Context& office) {
@@ -162,42 +162,42 @@ void take_channel(Rehearsal& rehearsal, const contracts::Provision& provision) {
     };
     wire::Operation move;
     *move.mutable_set_channel() = channel_for(question.asset, provision);
-    rehearsal.play(
-        {.kind = Kind::kChannel, .by = rehearsal.offices(is_authority), .operation = move}, move);
+    simulation.play(
+        {.kind = Kind::kChannel, .by = simulation.offices(is_authority), .operation = move}, move);
     // The ledger would let an authority that owns the data set the channel before the stages.
-    if (State& state = rehearsal.steps.back().state;
+    if (State& state = simulation.steps.back().state;
         state == State::kReady &&
-        tradable(question.state, rehearsal.now(), question.asset, {}).refused()) {
+        tradable(question.state, simulation.now(), question.asset, {}).refused()) {
         state = State::kLater;
     }
 }
 
-void take_delivery(Rehearsal& rehearsal, const contracts::Provision& provision) {
-    const Question& question = rehearsal.question;
-    if (std::ranges::all_of(rehearsal.steps,
+void take_delivery(Simulation& simulation, const contracts::Provision& provision) {
+    const Question& question = simulation.question;
+    if (std::ranges::all_of(simulation.steps,
                             [](const Step& step) { return step.state == State::kDone; })) {
         const Code code = decide_provided_file(question.state, question.block, question.asset);
         if (code != Code::kOk && code != Code::kNotDeliverable) {
-            rehearsal.halt(
+            simulation.halt(
                 {.state = State::kBlocked, .refusal = contracts::refuse(code).refusal()});
         }
     }
-    if (service_for(question.state, rehearsal.now(), provision.provider, question.asset)) {
-        rehearsal.done(Kind::kOwnServe);
+    if (service_for(question.state, simulation.now(), provision.provider, question.asset)) {
+        simulation.done(Kind::kOwnServe);
     } else {
-        rehearsal.steps.push_back({Kind::kOwnServe, State::kReady, {provision.provider}});
+        simulation.steps.push_back({Kind::kOwnServe, State::kReady, {provision.provider}});
     }
 }
 
-void note_ended_provision(Rehearsal& rehearsal) {
-    const Question& question = rehearsal.question;
-    std::vector<Step>& steps = rehearsal.steps;
+void note_ended_provision(Simulation& simulation) {
+    const Question& question = simulation.question;
+    std::vector<Step>& steps = simulation.steps;
     const bool asks_about_sale =
         !question.intent.seller.empty() || !question.intent.price.currency().empty();
     if (asks_about_sale || question.insight != Insight::kWhole) {
         return;
     }
-    if (is_taken_from_platform(question.state, rehearsal.now(), question.asset)) {
+    if (is_taken_from_platform(question.state, simulation.now(), question.asset)) {
         std::erase_if(steps, [](const Step& step) { return step.state == State::kReady; });
     } else if (!contracts::approved_way(question.state, question.asset) ||
                std::ranges::count(steps, State::kBlocked, &Step::state) == 0) {

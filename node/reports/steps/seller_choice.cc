@@ -26,14 +26,14 @@ bool is_operating_grant(const ReadView& state, const contracts::Context& context
            chain_in_force(state, context, contracts::term_chain(state, grant)).passed();
 }
 
-std::string newest_operator(const Rehearsal& rehearsal) {
-    const Question& question = rehearsal.question;
+std::string newest_operator(const Simulation& simulation) {
+    const Question& question = simulation.question;
     const auto index =
         contracts::load<wire::GrantIndexRecord>(question.state, keys::grants(question.asset))
             .value_or(wire::GrantIndexRecord());
     // BOUND: the newest page holds at most limits::kGrantsPerPage.
     for (int place = index.grants_size() - 1; place >= 0; --place) {
-        if (is_operating_grant(question.state, rehearsal.now(), index.grants(place))) {
+        if (is_operating_grant(question.state, simulation.now(), index.grants(place))) {
             return contracts::peek_term(question.state, index.grants(place))->holder();
         }
     }
@@ -45,8 +45,8 @@ bool is_live(const Question& question, const wire::ListingRecord& listing) {
            question.block.time.value < listing.terms().valid_until_ms();
 }
 
-std::string likeliest_seller(const Rehearsal& rehearsal) {
-    const Question& question = rehearsal.question;
+std::string likeliest_seller(const Simulation& simulation) {
+    const Question& question = simulation.question;
     if (question.insight == Insight::kOwnGrant) {
         return question.reader;
     }
@@ -59,15 +59,15 @@ std::string likeliest_seller(const Rehearsal& rehearsal) {
         }
     }
     if (question.insight == Insight::kWhole) {
-        if (operates(question.state, rehearsal.now(), question.asset, question.reader)) {
+        if (operates(question.state, simulation.now(), question.asset, question.reader)) {
             return question.reader;
         }
-        if (std::string holder = newest_operator(rehearsal); !holder.empty()) {
+        if (std::string holder = newest_operator(simulation); !holder.empty()) {
             return holder;
         }
     }
     if (const auto franchise =
-            exclusive_franchise(question.state, rehearsal.now(), sector_of(question.asset))) {
+            exclusive_franchise(question.state, simulation.now(), sector_of(question.asset))) {
         return franchise->record.platform();
     }
     const wire::AssetRecord asset = contracts::load_asset(question.state, question.asset);
@@ -91,11 +91,11 @@ bool operates(const ReadView& state, const contracts::Context& context, const st
            });
 }
 
-contracts::Verdict check_selling_grant(const Rehearsal& rehearsal, const std::string& grant,
+contracts::Verdict check_selling_grant(const Simulation& simulation, const std::string& grant,
                                        std::uint64_t term_ms) {
-    const ReadView& state = rehearsal.question.state;
+    const ReadView& state = simulation.question.state;
     const auto chain = contracts::term_chain(state, grant);
-    SANQUAN_TRY_PASS(chain_in_force(state, rehearsal.now(), chain));
+    SANQUAN_TRY_PASS(chain_in_force(state, simulation.now(), chain));
     const wire::GrantRecord& record = *chain.front().record;
     for (const wire::Action action : {wire::LIST, wire::PRICE, wire::SUBLICENSE}) {
         if (std::ranges::count(record.actions(), action) == 0) {
@@ -105,20 +105,20 @@ contracts::Verdict check_selling_grant(const Rehearsal& rehearsal, const std::st
         }
     }
     const std::uint64_t left_ms =
-        record.valid_until_ms() - std::min(record.valid_until_ms(), rehearsal.time_ms());
+        record.valid_until_ms() - std::min(record.valid_until_ms(), simulation.time_ms());
     return term_ms < left_ms
                ? contracts::kPass
                : contracts::refuse(Code::kTermWidened, {},
                                    {contracts::fact("not_after", TimeMs{record.valid_until_ms()})});
 }
 
-std::string find_selling_grant(const Rehearsal& rehearsal, const std::string& seller,
+std::string find_selling_grant(const Simulation& simulation, const std::string& seller,
                                std::uint64_t term_ms) {
-    const Question& question = rehearsal.question;
+    const Question& question = simulation.question;
     const auto held =
         contracts::peek<wire::HolderRecord>(question.state, keys::right(question.asset, seller));
     for (int place = held ? held->grants_size() - 1 : -1; place >= 0; --place) {
-        if (check_selling_grant(rehearsal, held->grants(place), term_ms).passed()) {
+        if (check_selling_grant(simulation, held->grants(place), term_ms).passed()) {
             return held->grants(place);
         }
     }
@@ -129,29 +129,29 @@ std::uint64_t longest_grant_end(const ReadView& state, const contracts::Context&
                                 const std::string& asset) {
     std::uint64_t end_ms =
         context.time.value + parameter(state, context, contracts::Parameter::kGrantTermMsMax);
-    for (const auto& stake : contracts::stakes_in(state, asset, {})) {
-        if (stake.is_source) {
-            end_ms = std::min(end_ms,
-                              contracts::chain_end_ms(contracts::source_chain(state, stake.grant)));
+    for (const auto& source : contracts::royalty_sources_of(state, asset, {})) {
+        if (source.is_input) {
+            end_ms = std::min(
+                end_ms, contracts::chain_end_ms(contracts::source_chain(state, source.grant)));
         }
     }
     return end_ms;
 }
 
-wire::Money least_price_of(const std::vector<contracts::Stake>& stakes) {
+wire::Money minimum_price_of(const std::vector<contracts::RoyaltySource>& sources) {
     wire::Money least;
-    for (const auto& stake : stakes) {
-        if (stake.terms &&
-            contracts::amount_of(stake.terms->price_min()) > contracts::amount_of(least)) {
-            least = stake.terms->price_min();
+    for (const auto& source : sources) {
+        if (source.terms &&
+            contracts::amount_of(source.terms->price_min()) > contracts::amount_of(least)) {
+            least = source.terms->price_min();
         }
     }
     return least;
 }
 
-void choose_seller(const Rehearsal& rehearsal, Way& way) {
-    const Question& question = rehearsal.question;
-    way.seller = likeliest_seller(rehearsal);
+void choose_seller(const Simulation& simulation, Way& way) {
+    const Question& question = simulation.question;
+    way.seller = likeliest_seller(simulation);
     for (const wire::ListingRecord& listing : question.listings) {
         if (listing.seller() != way.seller) {
             continue;
@@ -160,13 +160,13 @@ void choose_seller(const Rehearsal& rehearsal, Way& way) {
             way.last_listing = listing;
         }
         if (!way.on_sale && is_live(question, listing)) {
-            way.on_sale = check_orderable(question.state, rehearsal.now(), listing).passed();
+            way.on_sale = check_orderable(question.state, simulation.now(), listing).passed();
             if (way.on_sale || !way.listing) {
                 way.listing = listing;
             }
         }
     }
-    way.exchanges = rehearsal.offices([&](const contracts::Context& office) {
+    way.exchanges = simulation.offices([&](const contracts::Context& office) {
         return holds_role(question.state, office, office.sender, wire::EXCHANGE);
     });
 }

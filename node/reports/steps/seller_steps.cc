@@ -34,7 +34,7 @@ namespace {
 constexpr std::uint64_t kUsualTermMs = 86'400'000;
 constexpr std::uint64_t kUsualPrice = 10'000;   // fen
 constexpr std::uint64_t kUsualCallPrice = 100;  // a file's price could exceed the fee ceiling
-constexpr std::uint64_t kRehearsedOfferMs = 1'000;
+constexpr std::uint64_t kSimulatedOfferMs = 1'000;
 constexpr std::uint64_t kGrantSpareMs = 3'600'000;
 constexpr RulesVersion kFirstServiceRules = 3;
 
@@ -43,56 +43,56 @@ class SellerSteps {
     explicit SellerSteps(const Question& question)
         : question_(question),
           code_(question.asset),
-          rehearsal_(question),
-          asset_(rehearsal_.asset()) {
+          simulation_(question),
+          asset_(simulation_.asset()) {
         for (const wire::OwnershipShare& owner : asset_.owners()) {
             owners_.push_back(owner.organisation());
         }
     }
 
     Way walk() && {
-        choose_seller(rehearsal_, way_);
-        rehearsal_.hides_sellers_affairs = way_.seller != question_.reader && !way_.listing;
-        take_certification(rehearsal_);
+        choose_seller(simulation_, way_);
+        simulation_.hides_sellers_affairs = way_.seller != question_.reader && !way_.listing;
+        take_certification(simulation_);
         if (!contracts::has_ended(asset_.status())) {
             take_amendments();
             take_source_renewals();
             take_withdrawal();
             take_grant();
             take_stages();
-            take_reviews(rehearsal_, way_.listing ? contracts::purposes_of(way_.listing->terms())
-                                                  : question_.intent.purposes);
-            take_first_edition(rehearsal_);
+            take_reviews(simulation_, way_.listing ? contracts::purposes_of(way_.listing->terms())
+                                                   : question_.intent.purposes);
+            take_first_edition(simulation_);
             take_market();
             take_service();
             if (!way_.listing && way_.grant.empty() &&
                 std::ranges::count(owners_, question_.reader) > 0) {
-                note_ended_provision(rehearsal_);
+                note_ended_provision(simulation_);
             }
         }
-        way_.steps = std::move(rehearsal_.steps);
+        way_.steps = std::move(simulation_.steps);
         return std::move(way_);
     }
 
     Way walk_to(const contracts::Provision& provision) && {
         way_.seller = provision.provider;
         is_provided_ = true;
-        take_certification(rehearsal_);
+        take_certification(simulation_);
         if (!contracts::has_ended(asset_.status())) {
             take_amendments();
             if (provision.way == ProvisionWay::kEntrusted) {
-                take_entrusting(rehearsal_, provision, owners_);
-                take_first_edition(rehearsal_);
+                take_entrusting(simulation_, provision, owners_);
+                take_first_edition(simulation_);
             } else {
                 take_stages();
-                take_sharing(rehearsal_, provision, owners_);
-                take_reviews(rehearsal_, {});
-                take_first_edition(rehearsal_);
-                take_channel(rehearsal_, provision);
+                take_sharing(simulation_, provision, owners_);
+                take_reviews(simulation_, {});
+                take_first_edition(simulation_);
+                take_channel(simulation_, provision);
             }
-            take_delivery(rehearsal_, provision);
+            take_delivery(simulation_, provision);
         }
-        way_.steps = std::move(rehearsal_.steps);
+        way_.steps = std::move(simulation_.steps);
         return std::move(way_);
     }
 
@@ -113,21 +113,21 @@ class SellerSteps {
         if (asset_.content().empty()) {
             wire::Operation move = amendment;
             move.mutable_amend_asset()->set_content(Bytes(kDigestBytes, 'x'));
-            rehearsal_.play({.kind = Kind::kContent,
-                             .by = owners_,
-                             .operation = amendment,
-                             .needs = {"content"}},
-                            move);
+            simulation_.play({.kind = Kind::kContent,
+                              .by = owners_,
+                              .operation = amendment,
+                              .needs = {"content"}},
+                             move);
         }
         const std::string named = contracts::waiting_officer(question_.state, code_, asset_);
         if (!named.empty() && !question_.reader.empty()) {
-            rehearsal_.assume(
+            simulation_.assume(
                 {Kind::kAcceptOffice, State::kReady, {named}},
                 [&](wire::AssetRecord& asset) { asset.set_responsible_officer(named); });
         } else if (asset_.responsible_officer().empty()) {
             amendment.mutable_amend_asset()->set_responsible_officer(owners_.front());
-            rehearsal_.play({.kind = Kind::kOfficer, .by = owners_, .operation = amendment},
-                            amendment);
+            simulation_.play({.kind = Kind::kOfficer, .by = owners_, .operation = amendment},
+                             amendment);
         }
     }
 
@@ -136,44 +136,44 @@ class SellerSteps {
             return;
         }
         for (const auto& move :
-             source_renewals(question_.state, rehearsal_.now(), code_, way_.seller)) {
-            rehearsal_.play({.kind = Kind::kRenewSource, .by = owners_, .operation = move}, move);
+             source_renewals(question_.state, simulation_.now(), code_, way_.seller)) {
+            simulation_.play({.kind = Kind::kRenewSource, .by = owners_, .operation = move}, move);
         }
     }
 
     // A listing cannot be amended, so one whose grant or split no longer serves must make way.
     void take_withdrawal() {
         const bool renews =
-            std::ranges::count(rehearsal_.steps, Kind::kRenewSource, &Step::kind) > 0;
+            std::ranges::count(simulation_.steps, Kind::kRenewSource, &Step::kind) > 0;
         if (!way_.listing || (way_.on_sale && !renews) || is_outsider()) {
             return;
         }
         const wire::CreateListing& terms = way_.listing->terms();
         contracts::Verdict verdict =
-            check_selling_grant(rehearsal_, terms.grant(), terms.licence_term_ms());
+            check_selling_grant(simulation_, terms.grant(), terms.licence_term_ms());
         if (verdict.passed()) {
-            verdict = check_listed_split(rehearsal_.scratch(), rehearsal_.now(), *way_.listing);
+            verdict = check_listed_split(simulation_.scratch(), simulation_.now(), *way_.listing);
         }
         if (verdict.passed()) {
             return;
         }
         change_listing(Kind::kWithdraw, wire::DELIST, way_.listing->id());
-        rehearsal_.steps.back().refusal = verdict.refusal();
+        simulation_.steps.back().refusal = verdict.refusal();
         way_.listing.reset();
-        rehearsal_.hides_sellers_affairs = way_.seller != question_.reader;
+        simulation_.hides_sellers_affairs = way_.seller != question_.reader;
     }
 
     void change_listing(Kind kind, wire::ListingChange change, const std::string& listing) {
         wire::Operation move;
         move.mutable_change_listing()->set_listing(listing);
         move.mutable_change_listing()->set_change(change);
-        rehearsal_.play({.kind = kind, .by = {way_.seller}, .detail = listing, .operation = move},
-                        move);
+        simulation_.play({.kind = kind, .by = {way_.seller}, .detail = listing, .operation = move},
+                         move);
     }
 
     [[nodiscard]] std::uint64_t latest_grant_end() const {
-        const contracts::Context now = rehearsal_.now();
-        std::uint64_t end_ms = longest_grant_end(rehearsal_.scratch(), now, code_);
+        const contracts::Context now = simulation_.now();
+        std::uint64_t end_ms = longest_grant_end(simulation_.scratch(), now, code_);
         if (const auto franchise = exclusive_franchise(question_.state, now, sector_of(code_))) {
             end_ms = std::min(end_ms, franchise->record.valid_until_ms());
         }
@@ -184,24 +184,24 @@ class SellerSteps {
         if (is_outsider()) {
             // Outsiders cannot read the grants, but the stage tells them that there was one.
             if (asset_.stage() > wire::REGISTERED) {
-                rehearsal_.done(Kind::kGrant);
+                simulation_.done(Kind::kGrant);
             } else {
-                rehearsal_.halt({.kind = Kind::kGrant, .by = owners_});
+                simulation_.halt({.kind = Kind::kGrant, .by = owners_});
             }
             return;
         }
         way_.grant = way_.listing && question_.intent.term_ms == 0
                          ? way_.listing->terms().grant()
-                         : find_selling_grant(rehearsal_, way_.seller, term_ms());
+                         : find_selling_grant(simulation_, way_.seller, term_ms());
         grant_ = way_.grant;
         if (!grant_.empty()) {
             way_.grant_until_ms = contracts::peek_term(question_.state, grant_)->valid_until_ms();
-            rehearsal_.done(Kind::kGrant);
+            simulation_.done(Kind::kGrant);
             return;
         }
         // SECURITY: an operator may not learn the terms of the grants on the asset's sources.
         if (question_.insight != Insight::kWhole) {
-            rehearsal_.halt({.kind = Kind::kGrant, .by = owners_});
+            simulation_.halt({.kind = Kind::kGrant, .by = owners_});
             return;
         }
         way_.grant_until_ms = latest_grant_end();
@@ -210,21 +210,21 @@ class SellerSteps {
             contracts::share_of(asset_, way_.seller) > 0 ? "" : " --operator " + way_.seller;
         // A grant that barely outlasts the term would be too short by the time it is used.
         const std::uint64_t left_ms =
-            way_.grant_until_ms - std::min(way_.grant_until_ms, rehearsal_.time_ms());
+            way_.grant_until_ms - std::min(way_.grant_until_ms, simulation_.time_ms());
         if (term_ms() >= left_ms - std::min(left_ms / 2, kGrantSpareMs)) {
             step.state = State::kBlocked;
             step.refusal =
                 contracts::refuse(Code::kTermWidened, {},
                                   {contracts::fact("not_after", TimeMs{way_.grant_until_ms})})
                     .refusal();
-            rehearsal_.halt(std::move(step));
+            simulation_.halt(std::move(step));
             return;
         }
         step.operation = new_grant();
         const wire::Operation move = step.operation;
-        grant_ = rehearsal_.play(std::move(step), move);
+        grant_ = simulation_.play(std::move(step), move);
         // The co-owner who sells has the file, so it asks the others.
-        auto& signers = rehearsal_.steps.back().by;
+        auto& signers = simulation_.steps.back().by;
         std::ranges::stable_partition(signers, [&](const auto& one) { return one == way_.seller; });
     }
 
@@ -253,7 +253,7 @@ class SellerSteps {
 
     void skip_stage(Kind kind, wire::Stage stage) {
         if (asset_.stage() >= stage) {
-            rehearsal_.done(kind);
+            simulation_.done(kind);
             return;
         }
         Step step{.kind = kind, .by = stage_signers(), .needs = {"reason"}};
@@ -261,60 +261,60 @@ class SellerSteps {
         step.operation.mutable_declare_stage_not_needed()->set_stage(stage);
         wire::Operation move = step.operation;
         move.mutable_declare_stage_not_needed()->set_reason("not needed");
-        rehearsal_.play(std::move(step), move);
+        simulation_.play(std::move(step), move);
     }
 
     void take_stages() {
         const Kind license = is_provided_ ? Kind::kOwnLicense : Kind::kLicense;
         if (asset_.stage() >= wire::LICENSED) {
-            rehearsal_.done(license);
+            simulation_.done(license);
         } else {
             Step step{.kind = license, .by = stage_signers()};
             step.operation.mutable_license_asset()->set_asset(code_);
             wire::Operation move = step.operation;
             step.operation.mutable_license_asset()->set_grant(way_.grant);
             move.mutable_license_asset()->set_grant(grant_);
-            rehearsal_.play(std::move(step), move);
+            simulation_.play(std::move(step), move);
         }
         skip_stage(is_provided_ ? Kind::kOwnAggregate : Kind::kAggregate, wire::AGGREGATED);
-        if (!take_desensitising(rehearsal_, way_.seller)) {
+        if (!take_desensitising(simulation_, way_.seller)) {
             skip_stage(is_provided_ ? Kind::kOwnProcess : Kind::kProcess, wire::PROCESSED);
         }
     }
 
-    // Returns the least price that the owners have set.
+    // Returns the minimum price that the owners have set.
     wire::Money find_dues() {
         if (grant_.empty()) {
             return {};
         }
-        const ReadView& state = rehearsal_.scratch();
-        const auto stakes = contracts::stakes_in(state, code_, grant_);
-        const auto dues = dues_of(state, rehearsal_.now(), asset_, stakes, way_.seller);
+        const ReadView& state = simulation_.scratch();
+        const auto sources = contracts::royalty_sources_of(state, code_, grant_);
+        const auto dues = dues_of(state, simulation_.now(), asset_, sources, way_.seller);
         if (const auto payable = contracts::require_payable(dues); payable.refused()) {
-            rehearsal_.halt({.state = State::kBlocked, .refusal = payable.refusal()});
-        } else if (rehearsal_.now().has(contracts::Change::kPromisedSharesPaid)) {
+            simulation_.halt({.state = State::kBlocked, .refusal = payable.refusal()});
+        } else if (simulation_.now().has(contracts::Change::kPromisedSharesPaid)) {
             const wire::Split split =
-                contracts::split_of(state, rehearsal_.now(), {code_, grant_, way_.seller});
+                contracts::split_of(state, simulation_.now(), {code_, grant_, way_.seller});
             for (const wire::SplitShare& share : split.shares()) {
                 way_.dues[share.organisation()] += share.basis_points();
             }
         } else if (!dues.empty()) {
-            for (const auto& portion : portions_of(state, rehearsal_.now(), dues, way_.seller)) {
+            for (const auto& portion : portions_of(state, simulation_.now(), dues, way_.seller)) {
                 way_.dues[portion.payee] = portion.basis_points;
             }
         }
         way_.dues.erase(way_.seller);
-        return least_price_of(stakes);
+        return minimum_price_of(sources);
     }
 
-    [[nodiscard]] wire::CreateListing planned_listing(const wire::Money& least_price) const {
+    [[nodiscard]] wire::CreateListing planned_listing(const wire::Money& minimum_price) const {
         const Intent& intent = question_.intent;
         wire::CreateListing terms;
         terms.set_asset(code_);
         terms.set_grant(grant_);
         terms.set_reference("rehearsal/" + std::to_string(question_.block.time.value));
         terms.set_mode(wire::TRADE_MODE);
-        *terms.mutable_price() = intent.price.currency().empty() ? least_price : intent.price;
+        *terms.mutable_price() = intent.price.currency().empty() ? minimum_price : intent.price;
         if (terms.price().currency().empty()) {
             // One fen stays below every ceiling, but cannot be shared with owners.
             const std::uint64_t call_price = way_.dues.empty() ? 1 : kUsualCallPrice;
@@ -340,20 +340,20 @@ class SellerSteps {
         terms.add_actions(wire::USE);
         if (!grant_.empty()) {
             *terms.mutable_constraints() = contracts::load_existing<wire::GrantRecord>(
-                                               rehearsal_.scratch(), keys::grant(grant_))
+                                               simulation_.scratch(), keys::grant(grant_))
                                                .constraints();
         }
         terms.set_licence_term_ms(term_ms());
-        terms.set_valid_until_ms(rehearsal_.time_ms() + kRehearsedOfferMs);
+        terms.set_valid_until_ms(simulation_.time_ms() + kSimulatedOfferMs);
         terms.mutable_purposes()->Add(intent.purposes.begin(), intent.purposes.end());
         const bool is_chosen = !intent.exchange.empty() || way_.exchanges.empty();
         terms.set_exchange(is_chosen ? intent.exchange : way_.exchanges.front());
         return terms;
     }
 
-    wire::ListingRecord take_offer(const wire::Money& least_price) {
+    wire::ListingRecord take_offer(const wire::Money& minimum_price) {
         wire::Operation move;
-        *move.mutable_create_listing() = planned_listing(least_price);
+        *move.mutable_create_listing() = planned_listing(minimum_price);
         Step step{.kind = Kind::kOffer, .by = {way_.seller}};
         // `sanquan sell` undoes a withdrawal only when it is told to.
         if (way_.last_listing && (way_.last_listing->status() == wire::DELISTED ||
@@ -363,7 +363,7 @@ class SellerSteps {
         wire::ListingRecord listing;
         *listing.mutable_terms() = move.create_listing();
         if (is_outsider() || listing.terms().exchange().empty()) {
-            rehearsal_.halt(std::move(step));
+            simulation_.halt(std::move(step));
             return listing;
         }
         step.operation = move;
@@ -372,25 +372,26 @@ class SellerSteps {
         shown.clear_reference();
         shown.clear_valid_until_ms();
         step.needs = {"reference", "price", "licence_term_ms", "valid_until_ms"};
-        listing.set_id(rehearsal_.play(std::move(step), move));
+        listing.set_id(simulation_.play(std::move(step), move));
         return listing;
     }
 
     void take_market() {
-        const wire::Money least_price = find_dues();
+        const wire::Money minimum_price = find_dues();
         if (way_.listing) {
-            rehearsal_.done(Kind::kOffer);
+            simulation_.done(Kind::kOffer);
         }
-        const wire::ListingRecord listing = way_.listing ? *way_.listing : take_offer(least_price);
+        const wire::ListingRecord listing =
+            way_.listing ? *way_.listing : take_offer(minimum_price);
         if (listing.status() == wire::LISTED || listing.status() == wire::PAUSED) {
-            rehearsal_.done(Kind::kApprove);
+            simulation_.done(Kind::kApprove);
         } else {
-            take_approval(rehearsal_, listing);
+            take_approval(simulation_, listing);
         }
         if (listing.status() == wire::PAUSED) {
             change_listing(Kind::kUnpause, wire::UNPAUSE, listing.id());
         }
-        rehearsal_.require([&](const ReadView& state, const contracts::Context& context) {
+        simulation_.require([&](const ReadView& state, const contracts::Context& context) {
             return check_orderable(state, context,
                                    contracts::find_listing(state, listing.id()).record);
         });
@@ -402,11 +403,11 @@ class SellerSteps {
         if (asset_.access() == wire::PUBLIC && asset_.level() == wire::GENERAL) {
             ways.push_back(contracts::fact(
                 "command",
-                rehearsal_.now().has(contracts::Change::kProvision)
+                simulation_.now().has(contracts::Change::kProvision)
                     ? "sanquan provide FILE --asset " + code_ + " --open"
                     : "sanquan asset channel --asset " + code_ + " --channel CHANNEL_OPEN"));
         }
-        ways.push_back(rehearsal_.now().has(contracts::Change::kProvision)
+        ways.push_back(simulation_.now().has(contracts::Change::kProvision)
                            ? contracts::fact("command", "sanquan sell PRODUCT-FILE --from " +
                                                             code_ + " --price PRICE --term TERM")
                            : contracts::fact("operation", "process_asset"));
@@ -418,7 +419,7 @@ class SellerSteps {
                (way_.listing
                     ? contracts::find_call_offer(question_.state, way_.listing->id()) != nullptr
                     : !question_.intent.is_sale() &&
-                          !stated_routes(question_.state, rehearsal_.now(), code_).empty());
+                          !stated_routes(question_.state, simulation_.now(), code_).empty());
     }
 
     void take_service() {
@@ -432,25 +433,25 @@ class SellerSteps {
                 Code::kAccessRawPublicData) {
             const auto ways_out =
                 contracts::refuse(Code::kAccessRawPublicData, {}, ways_for_raw_data());
-            rehearsal_.steps.push_back({.kind = Kind::kServe,
-                                        .state = State::kBlocked,
-                                        .by = {way_.seller},
-                                        .refusal = ways_out.refusal()});
+            simulation_.steps.push_back({.kind = Kind::kServe,
+                                         .state = State::kBlocked,
+                                         .by = {way_.seller},
+                                         .refusal = ways_out.refusal()});
             return;
         }
-        if (contracts::service_for(question_.state, rehearsal_.now(), way_.seller, code_)) {
-            rehearsal_.done(Kind::kServe);
+        if (contracts::service_for(question_.state, simulation_.now(), way_.seller, code_)) {
+            simulation_.done(Kind::kServe);
         } else {
-            rehearsal_.steps.push_back({Kind::kServe, State::kReady, {way_.seller}});
+            simulation_.steps.push_back({Kind::kServe, State::kReady, {way_.seller}});
         }
     }
 
     const Question& question_;
     const std::string& code_;
-    Rehearsal rehearsal_;
+    Simulation simulation_;
     wire::AssetRecord asset_;  // before any step
     std::vector<std::string> owners_;
-    std::string grant_;  // the real one, or the one that the rehearsal made
+    std::string grant_;  // the real one, or the one that the simulation made
     bool is_provided_ = false;
     Way way_;
 };

@@ -1,4 +1,4 @@
-#include "node/reports/steps/rehearsal.h"
+#include "node/reports/steps/simulation.h"
 
 #include <algorithm>
 #include <array>
@@ -69,21 +69,21 @@ std::string with_person_option(std::string command) {
 
 }  // namespace
 
-wire::AssetRecord Rehearsal::asset() const {
+wire::AssetRecord Simulation::asset() const {
     return with_all_verdicts(scratch_, now(), question.asset,
                              load_asset_now(scratch_, now(), question.asset));
 }
 
-Context Rehearsal::as(const std::string& party) const {
+Context Simulation::as(const std::string& party) const {
     const contracts::BlockContext& block = question.block;
     return {block.chain, block.height, block.time, {}, 0, party, no_signers_, block.rules};
 }
 
-std::uint64_t Rehearsal::time_ms() const {
+std::uint64_t Simulation::time_ms() const {
     return std::max(question.block.time.value, waited_until_ms_);
 }
 
-std::vector<std::string> Rehearsal::offices(
+std::vector<std::string> Simulation::offices(
     const std::function<bool(const Context&)>& admits) const {
     std::vector<std::string> found;
     for (const std::string& office : question.offices) {
@@ -100,18 +100,18 @@ bool has_reviewable_content(const ReadView& view, const std::string& code,
            (asset.source_class() != wire::PERSONAL_DATA || asset.desensitised());
 }
 
-bool Rehearsal::awaits_content() const {
+bool Simulation::awaits_content() const {
     return !has_reviewable_content(question.state, question.asset,
                                    load_asset_now(question.state, now(), question.asset));
 }
 
-State Rehearsal::state_by_order() const {
+State Simulation::state_by_order() const {
     return std::ranges::all_of(steps, [](const Step& step) { return step.state == State::kDone; })
                ? State::kReady
                : State::kLater;
 }
 
-Verdict Rehearsal::try_now(const Step& step, const wire::Operation& move) const {
+Verdict Simulation::try_now(const Step& step, const wire::Operation& move) const {
     Overlay present(question.state);
     contracts::RuleBook book;
     Context context = now();
@@ -127,13 +127,13 @@ Verdict Rehearsal::try_now(const Step& step, const wire::Operation& move) const 
     }
 }
 
-bool Rehearsal::hides(const wire::RuleRow& row) const {
+bool Simulation::hides(const wire::RuleRow& row) const {
     const std::string text = row.requirement().when() + ' ' + row.requirement().needs();
     const auto is_named = [&](const char* word) { return text.find(word) != std::string::npos; };
     return hides_sellers_affairs && (is_named("seller") || is_named("sender") || is_named("buyer"));
 }
 
-void Rehearsal::note_requirement(const wire::RuleRow& row, const contracts::Refusal& refusal) {
+void Simulation::note_requirement(const wire::RuleRow& row, const contracts::Refusal& refusal) {
     // What was found in the present file says nothing about the one that will be sold.
     if (row.requirement().needs().find("$content") != std::string::npos && awaits_content()) {
         return;
@@ -167,7 +167,7 @@ void Rehearsal::note_requirement(const wire::RuleRow& row, const contracts::Refu
 }
 
 // The rules name one unmet requirement at a time. Setting each aside in turn finds them all.
-Verdict Rehearsal::without_requirements(const Check& attempt) {
+Verdict Simulation::without_requirements(const Check& attempt) {
     Context context = now();
     context.time = TimeMs{time_ms()};
     context.operation_index = static_cast<std::uint32_t>(steps.size());
@@ -186,7 +186,7 @@ Verdict Rehearsal::without_requirements(const Check& attempt) {
     return verdict;
 }
 
-std::string Rehearsal::play(Step step, const wire::Operation& move) {
+std::string Simulation::play(Step step, const wire::Operation& move) {
     if (const auto own = std::ranges::find(step.by, question.reader); own != step.by.end()) {
         std::rotate(step.by.begin(), own, own + 1);
     }
@@ -223,7 +223,7 @@ std::string Rehearsal::play(Step step, const wire::Operation& move) {
     return subject;
 }
 
-void Rehearsal::assume(Step step, const std::function<void(wire::AssetRecord&)>& effect) {
+void Simulation::assume(Step step, const std::function<void(wire::AssetRecord&)>& effect) {
     if (step.state == State::kDone) {
         step.state = state_by_order();
     }
@@ -233,7 +233,7 @@ void Rehearsal::assume(Step step, const std::function<void(wire::AssetRecord&)>&
     contracts::store(scratch_, keys::asset(question.asset), record);
 }
 
-void Rehearsal::halt(Step step) {
+void Simulation::halt(Step step) {
     if (step.state == State::kDone) {
         const bool is_early = step.not_before_ms > question.block.time.value;
         step.state = is_early ? State::kWaiting : state_by_order();
@@ -242,7 +242,7 @@ void Rehearsal::halt(Step step) {
     is_halted_ = true;
 }
 
-bool Rehearsal::require(const Check& check) {
+bool Simulation::require(const Check& check) {
     if (is_halted_) {
         return false;
     }

@@ -13,11 +13,11 @@
 
 namespace sanquan::steps {
 
-class Rehearsal {
+class Simulation {
   public:
     using Check = std::function<contracts::Verdict(const ReadView&, const contracts::Context&)>;
 
-    explicit Rehearsal(const Question& asked) : question(asked), scratch_(asked.state) {}
+    explicit Simulation(const Question& asked) : question(asked), scratch_(asked.state) {}
 
     // The asset after the steps so far, with the verdicts that reach it from elsewhere.
     [[nodiscard]] wire::AssetRecord asset() const;

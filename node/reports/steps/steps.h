@@ -46,7 +46,7 @@ struct Step {
     std::string form = {};
 };
 
-// The listing that the seller has in mind. The rehearsal makes up whatever is empty.
+// The listing that the seller has in mind. The simulation makes up whatever is empty.
 struct Intent {
     std::string seller = {};
     wire::Money price = {};

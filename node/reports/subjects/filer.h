@@ -18,7 +18,7 @@ inline Window once_past(std::uint64_t time_ms) { return {Window::Kind::kSince, t
 inline Window until(std::uint64_t time_ms) { return {Window::Kind::kUntil, time_ms}; }
 inline Window while_news(std::uint64_t since_ms) { return until(since_ms + kNewsMs); }
 
-inline Bytes record_at(ByteView key) { return list(Shelf::kRecord, key); }
+inline Bytes record_at(ByteView key) { return list(ListKind::kRecord, key); }
 
 struct Filer {
     const ReadView& state;
@@ -34,7 +34,7 @@ struct Filer {
     }
     void tell(ByteView party, Window window = {}, const Bytes& leads = {}) {
         if (!party.empty()) {
-            add(list(Shelf::kParty, party), window, leads);
+            add(list(ListKind::kParty, party), window, leads);
         }
     }
 

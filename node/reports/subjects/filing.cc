@@ -48,7 +48,7 @@ namespace {
 
 using contracts::or_blank;
 using contracts::peek;
-using enum Shelf;
+using enum ListKind;
 
 // For news that every holder of the asset gets, and for tasks that depend on whether it has any holder or offer.
 Bytes market_of(const std::string& asset) { return list(kLicences, asset) + list(kUsers, asset); }

@@ -34,7 +34,7 @@ Result<std::set<Bytes>> asset_lists_of(const Source& source, bool is_governor) {
     SANQUAN_TRY(source.scan("sector/", [&](const Bytes& key, const Bytes& /*value*/) {
         if (const ByteView sector = split_key(key).id;
             has_all || holds(wire::SECTOR_AUTHORITY, sector)) {
-            names.insert(list(Shelf::kSector, sector));
+            names.insert(list(ListKind::kSector, sector));
         }
     }));
     if (!names.empty()) {
@@ -139,7 +139,7 @@ void KeptTasks::clear() {
     stale_.clear();
     by_time_.clear();
     by_read_.clear();
-    piles_.clear();
+    groups_.clear();
     subjects_.clear();
     assets_ = 0;
 }
@@ -227,8 +227,8 @@ Status KeptTasks::update(const Source& source, const Options& options, const Rea
         governs_now != governs_) {
         clear();
         const auto note = [&](ByteView key, ByteView /*leads*/) { stale_.emplace(key); };
-        SANQUAN_TRY(visit_current(read, list(Shelf::kVenue, party), {}, note));
-        SANQUAN_TRY(governs_now ? visit_current(read, list(Shelf::kComplaints), {}, note)
+        SANQUAN_TRY(visit_current(read, list(ListKind::kVenue, party), {}, note));
+        SANQUAN_TRY(governs_now ? visit_current(read, list(ListKind::kComplaints), {}, note)
                                 : Status());
         stale_from_height_ = UINT64_MAX;
         rules_ = now.rules;
@@ -303,9 +303,9 @@ void KeptTasks::keep(const Bytes& key, Subject made) {
         by_read_.emplace(print, kept_key);
     }
     for (const Task& task : subject.tasks) {
-        Pile& pile = piles_[{task.duty, task.is_late}];
-        pile.front()[task.places.front()] = &task.item;
-        pile.back()[task.places.back()] = &task.item;
+        TaskGroup& group = groups_[{task.duty, task.is_late}];
+        group.front()[task.places.front()] = &task.item;
+        group.back()[task.places.back()] = &task.item;
     }
 }
 
@@ -320,9 +320,9 @@ void KeptTasks::forget(const Bytes& key) {
         by_read_.erase({print, key});
     }
     for (const Task& task : subject.tasks) {
-        Pile& pile = piles_[{task.duty, task.is_late}];
-        pile.front().erase(task.places.front());
-        pile.back().erase(task.places.back());
+        TaskGroup& group = groups_[{task.duty, task.is_late}];
+        group.front().erase(task.places.front());
+        group.back().erase(task.places.back());
     }
     assets_ -= key.starts_with("asset/") ? 1 : 0;
     subjects_.erase(found);
@@ -331,12 +331,12 @@ void KeptTasks::forget(const Bytes& key) {
 void KeptTasks::add_to(Agenda& agenda, const TaskQuery& query) const {
     // The counts of a search depend on every task.
     const bool is_search = !query.words.empty() || !query.sector.empty();
-    for (const auto& [kind, pile] : piles_) {
+    for (const auto& [kind, group] : groups_) {
         const auto [duty, is_late] = kind;
         if (query.only_late && !is_late) {
             continue;
         }
-        const auto& sorted = query.latest_first ? pile.back() : pile.front();
+        const auto& sorted = query.latest_first ? group.back() : group.front();
         std::size_t added = 0;
         for (auto at = is_search ? sorted.begin() : sorted.upper_bound(query.after);
              at != sorted.end() && (is_search || added <= query.limit); ++at, ++added) {

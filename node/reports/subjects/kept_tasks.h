@@ -47,7 +47,7 @@ class KeptTasks final : public KnownTasks {
         std::vector<std::uint64_t> reads;  // fingerprints of keys
         std::uint64_t stale_from_ms = 0;
     };
-    using Pile = std::array<std::map<TaskPlace, const Item*>, 2>;           // by both places
+    using TaskGroup = std::array<std::map<TaskPlace, const Item*>, 2>;      // by both places
     using NumberedSubjects = std::set<std::pair<std::uint64_t, ByteView>>;  // keys of `subjects_`
 
     Status follow_assets(const Source& source, const ReadEntries& read, std::uint64_t reach_ms);
@@ -68,8 +68,8 @@ class KeptTasks final : public KnownTasks {
     std::uint64_t reach_ms_ = 0;  // from now to the horizon
 
     std::map<Bytes, Subject> subjects_;
-    std::ptrdiff_t assets_ = 0;                    // among them
-    std::map<std::pair<Duty, bool>, Pile> piles_;  // by duty and lateness
+    std::ptrdiff_t assets_ = 0;                          // among them
+    std::map<std::pair<Duty, bool>, TaskGroup> groups_;  // by duty and lateness
     NumberedSubjects by_read_;
     NumberedSubjects by_time_;
     std::set<Bytes> stale_;

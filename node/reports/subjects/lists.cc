@@ -21,8 +21,8 @@ Window window_in(ByteView bytes) {
 
 }  // namespace
 
-Bytes list(Shelf shelf, ByteView name) {
-    Bytes bytes(1, static_cast<char>(shelf));
+Bytes list(ListKind list_kind, ByteView name) {
+    Bytes bytes(1, static_cast<char>(list_kind));
     bytes.append(name.substr(0, std::min(name.find('\0'), kListNameBytesMax))).push_back('\0');
     return bytes;
 }
@@ -35,7 +35,7 @@ Bytes place_in(const Bytes& name, Window window) {
     return place;
 }
 
-Status visit_current(const ReadEntries& read, const Bytes& name, Outlook outlook,
+Status visit_current(const ReadEntries& read, const Bytes& name, TimeRange range,
                      const std::function<void(ByteView record, ByteView leads)>& visit) {
     for (Bytes after;;) {
         SANQUAN_TRY_ASSIGN(const Entries page, read(name, after, kEntriesPerRead));
@@ -43,10 +43,10 @@ Status visit_current(const ReadEntries& read, const Bytes& name, Outlook outlook
             const ByteView rest = ByteView(key).substr(name.size());
             const auto [kind, time_ms] = window_in(rest);
             const bool is_since = kind == Window::Kind::kSince;
-            if (kind != Window::Kind::kFrom && !is_since && time_ms < outlook.now_ms) {
-                after = place_in(name, {kind, outlook.now_ms});
+            if (kind != Window::Kind::kFrom && !is_since && time_ms < range.now_ms) {
+                after = place_in(name, {kind, range.now_ms});
             } else if (kind != Window::Kind::kUntil &&
-                       time_ms > (is_since ? outlook.now_ms : outlook.horizon_ms)) {
+                       time_ms > (is_since ? range.now_ms : range.horizon_ms)) {
                 after = name + static_cast<char>(rest.front() + 1);
             } else {
                 after = key;

@@ -15,7 +15,7 @@
 namespace sanquan::reports::subjects {
 
 // The kinds of list. The letters are stored.
-enum class Shelf : char {
+enum class ListKind : char {
     kEverybody = 'e',
     kOffices = 'f',
     kDue = 'd',         // what only the report about everybody needs
@@ -47,7 +47,7 @@ enum class Shelf : char {
 };
 
 // The list's name. Several names in a row are an entry's value.
-Bytes list(Shelf shelf, ByteView name = {});
+Bytes list(ListKind list_kind, ByteView name = {});
 
 // When an entry matters to a question that looks from now to a horizon.
 struct Window {
@@ -61,7 +61,7 @@ struct Window {
     std::uint64_t time_ms = 0;
 };
 
-struct Outlook {
+struct TimeRange {
     std::uint64_t now_ms = 0;
     std::uint64_t horizon_ms = 0;
 };
@@ -75,7 +75,7 @@ using ReadEntries =
 Bytes place_in(const Bytes& name, Window window);
 
 // Visits the list's entries that matter, and skips the others without reading them all.
-Status visit_current(const ReadEntries& read, const Bytes& name, Outlook outlook,
+Status visit_current(const ReadEntries& read, const Bytes& name, TimeRange range,
                      const std::function<void(ByteView record, ByteView leads)>& visit);
 
 // The keys of up to `limit` records after `after`, in their order, of a list whose entries have no window.

@@ -185,7 +185,7 @@ void file_page_record(const PageFiler& filer, const Bytes& value) {
 }  // namespace
 
 Bytes page_list(ByteView table, Facet facet, ByteView value) {
-    return list(Shelf::kPages, Bytes(table).append(1, static_cast<char>(facet)).append(value));
+    return list(ListKind::kPages, Bytes(table).append(1, static_cast<char>(facet)).append(value));
 }
 
 Bytes customer_list(ByteView asset, ByteView seller) {

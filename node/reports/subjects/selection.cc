@@ -36,26 +36,27 @@ class Selection {
           party_(options.party),
           read_(read),
           kept_(kept),
-          outlook_{whole.context.time.value,
-                   task_horizon_ms(whole.context.time.value, options.within_days)} {}
+          range_{whole.context.time.value,
+                 task_horizon_ms(whole.context.time.value, options.within_days)} {}
 
     Result<SelectedKeys> gather() && {
         const bool is_governor = governs(whole_.state, party_);
         if (party_.empty()) {
             // ORDER: first, while the lists are only those that the reader's own lead to.
             SANQUAN_TRY_ASSIGN(const bool has_own, note_readers_deals());
-            note(has_own ? Bytes() : list(Shelf::kDeals));
+            note(has_own ? Bytes() : list(ListKind::kDeals));
         } else if (kept_ == nullptr) {
-            note(list(Shelf::kVenue, party_) + (is_governor ? list(Shelf::kComplaints) : Bytes()));
+            note(list(ListKind::kVenue, party_) +
+                 (is_governor ? list(ListKind::kComplaints) : Bytes()));
         }
-        note(list(Shelf::kEverybody));
-        note(party_.empty() ? list(Shelf::kDue)
-                            : list(Shelf::kParty, party_) + list(Shelf::kStock, party_));
+        note(list(ListKind::kEverybody));
+        note(party_.empty() ? list(ListKind::kDue)
+                            : list(ListKind::kParty, party_) + list(ListKind::kStock, party_));
         if (party_.empty() || is_governor) {
-            note(list(Shelf::kOffices) + list(Shelf::kAllSectors));
+            note(list(ListKind::kOffices) + list(ListKind::kAllSectors));
         }
         SANQUAN_TRY(follow());
-        if (lists_.contains(list(Shelf::kOffices))) {
+        if (lists_.contains(list(ListKind::kOffices))) {
             for (const Bytes& name : security_review_lists(whole_)) {
                 note(name);
             }
@@ -76,15 +77,15 @@ class Selection {
         std::vector<Bytes> orders;
         SANQUAN_TRY(append_listed(page_list("order/", Facet::kParty, reader), orders));
         SANQUAN_TRY(append_listed(page_list("dispute/", Facet::kParty, reader), orders));
-        SANQUAN_TRY(append_listed(list(Shelf::kMentions, reader), orders));
+        SANQUAN_TRY(append_listed(list(ListKind::kMentions, reader), orders));
         std::vector<Bytes> assets;
         SANQUAN_TRY(append_listed(page_list("asset/", Facet::kParty, reader), assets));
-        Bytes leads = list(Shelf::kParty, reader) + list(Shelf::kMentions, reader);
+        Bytes leads = list(ListKind::kParty, reader) + list(ListKind::kMentions, reader);
         for (const Bytes& key : assets) {
             const ByteView code = split_key(key).id;
             SANQUAN_TRY(append_listed(page_list("order/", Facet::kAsset, code), orders));
-            leads += list(Shelf::kLicences, code) + list(Shelf::kUsers, code) +
-                     list(Shelf::kMeters, code);
+            leads += list(ListKind::kLicences, code) + list(ListKind::kUsers, code) +
+                     list(ListKind::kMeters, code);
         }
         if (orders.size() + assets.size() >= kOwnDealsMax) {
             return false;
@@ -95,7 +96,7 @@ class Selection {
         }
         SANQUAN_TRY(follow());
         // An authority sees all deals of its sector.
-        return !lists_.contains(list(Shelf::kOffices));
+        return !lists_.contains(list(ListKind::kOffices));
     }
 
     Status append_listed(const Bytes& name, std::vector<Bytes>& found) const {
@@ -114,7 +115,7 @@ class Selection {
             return;
         }
         keys_.insert(keys::deposit(id));
-        note(list(Shelf::kUsers, order->asset()));
+        note(list(ListKind::kUsers, order->asset()));
         if (const auto held = contracts::peek<wire::HolderRecord>(
                 whole_.state, keys::right(order->asset(), order->buyer()))) {
             for (const std::string& grant : held->grants()) {
@@ -125,13 +126,13 @@ class Selection {
 
     void note(ByteView leads) {
         for (auto end = leads.find('\0'); end != ByteView::npos; end = leads.find('\0')) {
-            const auto shelf = static_cast<Shelf>(leads.front());
+            const auto list_kind = static_cast<ListKind>(leads.front());
             const ByteView name = leads.substr(1, end - 1);
-            if (shelf == Shelf::kRecord) {
+            if (list_kind == ListKind::kRecord) {
                 keys_.emplace(name);
-            } else if (const auto [known, is_new] = lists_.insert(list(shelf, name)); is_new) {
+            } else if (const auto [known, is_new] = lists_.insert(list(list_kind, name)); is_new) {
                 unread_.push_back(&*known);
-                if (shelf == Shelf::kOwners) {
+                if (list_kind == ListKind::kOwners) {
                     owned_.emplace_back(name);
                 }
             }
@@ -148,7 +149,7 @@ class Selection {
         while (!unread_.empty()) {
             const Bytes& name = *unread_.back();
             unread_.pop_back();
-            SANQUAN_TRY(visit_current(read, name, outlook_, [&](ByteView record, ByteView leads) {
+            SANQUAN_TRY(visit_current(read, name, range_, [&](ByteView record, ByteView leads) {
                 keys_.emplace(record);
                 note(leads);
             }));
@@ -159,7 +160,8 @@ class Selection {
     // The duties look for copies to delete once they have met any withdrawal that stands.
     Result<bool> note_a_withdrawal() {
         for (Bytes key;;) {
-            SANQUAN_TRY_ASSIGN(const auto next, keys_in(read_, list(Shelf::kWithdrawals), key, 1));
+            SANQUAN_TRY_ASSIGN(const auto next,
+                               keys_in(read_, list(ListKind::kWithdrawals), key, 1));
             if (next.empty()) {
                 return false;
             }
@@ -177,8 +179,8 @@ class Selection {
         const auto consider = [&](const std::string& code) {
             if (contracts::exists(whole_.state, keys::asset(code)) &&
                 latest_withdrawal(whole_.state, whole_.context, code)) {
-                note(list(Shelf::kLicences, code) + list(Shelf::kDeliveries, code) +
-                     list(Shelf::kUsers, code));
+                note(list(ListKind::kLicences, code) + list(ListKind::kDeliveries, code) +
+                     list(ListKind::kUsers, code));
             }
         };
         if (party_.empty()) {
@@ -186,7 +188,7 @@ class Selection {
                 consider(Bytes(split_key(key).id));
             });
         }
-        note(list(Shelf::kPurchases, party_));
+        note(list(ListKind::kPurchases, party_));
         std::ranges::for_each(owned_, consider);
         return {};
     }
@@ -195,7 +197,7 @@ class Selection {
     const std::string& party_;
     const ReadEntries& read_;
     const KeptTasks* kept_;
-    Outlook outlook_;
+    TimeRange range_;
     SelectedKeys keys_;
     std::set<Bytes> lists_;
     std::vector<const Bytes*> unread_;  // among those lists
@@ -228,7 +230,7 @@ std::set<Bytes> security_review_lists(const Source& source) {
     for (std::uint64_t level = contracts::parameter(source.state, source.context,
                                                     contracts::Parameter::kSecurityReviewLevel);
          level < static_cast<std::uint64_t>(wire::CORE); ++level) {
-        names.insert(list(Shelf::kUnreviewed, std::to_string(level)));
+        names.insert(list(ListKind::kUnreviewed, std::to_string(level)));
     }
     return names;
 }
@@ -251,8 +253,8 @@ Result<Source> narrow_to_holders(const Source& whole, const std::vector<std::str
     SelectedKeys gathered;
     const auto keep = [&](ByteView record, ByteView /*leads*/) { gathered.emplace(record); };
     for (const std::string& code : assets) {
-        for (const Shelf shelf : {Shelf::kLicences, Shelf::kDeliveries}) {
-            SANQUAN_TRY(visit_current(read, list(shelf, code), {}, keep));
+        for (const ListKind list_kind : {ListKind::kLicences, ListKind::kDeliveries}) {
+            SANQUAN_TRY(visit_current(read, list(list_kind, code), {}, keep));
         }
     }
     return with_only(whole, std::move(gathered));

@@ -29,7 +29,7 @@ class StatementFiler {
         const auto words = contracts::actor_words(actor);
         if (std::ranges::none_of(words, [&](const auto& one) { return add_related(one); }) &&
             std::ranges::none_of(words, [&](const auto& one) { return add_role(one.word); })) {
-            filer_.add(list(Shelf::kEverybody), window_);
+            filer_.add(list(ListKind::kEverybody), window_);
         }
     }
 
@@ -48,7 +48,7 @@ class StatementFiler {
         };
         if (is({"owner", "officer", "operator", "licensee"}) ||
             (is({"party"}) && terms.subject().starts_with("asset/"))) {
-            filer_.add(list(Shelf::kUsers, subject_.asset), window_);
+            filer_.add(list(ListKind::kUsers, subject_.asset), window_);
         } else if (is({"party", "subject", "seller", "buyer"})) {
             tell_all(
                 {subject_.organisation, subject_.seller, subject_.second_seller, subject_.buyer});
@@ -76,7 +76,7 @@ class StatementFiler {
         for (int number = wire::LEADING_GROUP; number <= wire::Role_MAX; ++number) {
             const auto role = static_cast<wire::Role>(number);
             if (is_authority ? role == wire::SECTOR_AUTHORITY : keys::word(role) == word) {
-                filer_.add(list(Shelf::kRole, keys::word(role)), window_);
+                filer_.add(list(ListKind::kRole, keys::word(role)), window_);
                 return true;
             }
         }
@@ -99,18 +99,18 @@ void file_by_form(Filer& filer, const wire::StatementRecord& statement) {
     }
     if (stands && statement.answer().empty() &&
         (form == kDataApplicationForm || form == alerts::kReferralForm)) {
-        filer.add(list(Shelf::kDue));
+        filer.add(list(ListKind::kDue));
         for (const std::string& addressee : terms.addressees()) {
             filer.tell(addressee);
         }
     } else if (form == kProvisionRefusalForm) {
-        filer.add(list(Shelf::kEverybody), while_news(statement.made_ms()));
+        filer.add(list(ListKind::kEverybody), while_news(statement.made_ms()));
     } else if (stands && form == kDeliveryConsentForm) {
         filer.tell(contracts::statement_value(terms, "party"), while_news(statement.made_ms()));
     } else if (stands && form == contracts::kWithdrawalForm) {
-        filer.add(list(Shelf::kWithdrawals));
+        filer.add(list(ListKind::kWithdrawals));
     } else if (stands && form == kProvisionForm) {
-        filer.add(list(Shelf::kSector, statement.sector()), {},
+        filer.add(list(ListKind::kSector, statement.sector()), {},
                   record_at(keys::asset(statement.asset())));
         filer.tell(statement.signer());
         filer.tell(contracts::statement_value(terms, "platform"));
@@ -129,7 +129,7 @@ void file_statement(Filer& filer, const wire::StatementRecord& statement) {
     }
     const Window window = is_question ? until(end_ms == 0 ? UINT64_MAX : end_ms) : around(end_ms);
     filer.tell(statement.signer(), window);
-    filer.add(list(Shelf::kDue), window, list(Shelf::kUsers, statement.asset()));
+    filer.add(list(ListKind::kDue), window, list(ListKind::kUsers, statement.asset()));
     StatementFiler actors(filer, statement, window);
     if (!is_question) {
         actors.add_actor("party");

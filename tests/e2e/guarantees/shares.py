@@ -26,7 +26,7 @@ def product_of(play, operator, grants):
 
 
 def an_owner_gets_its_own_share(play):
-    """An operator can neither dilute a source's share, undercut its least price nor round it away."""
+    """An operator can neither dilute a source's share, undercut its minimum price nor round it away."""
     owner, friend, operator = (play.member(name) for name in ("owner", "friend", "operator"))
     buyer = play.member("buyer", 104)
     data, junk = play.asset(owner), play.asset(friend)

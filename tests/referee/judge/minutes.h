@@ -45,7 +45,7 @@ struct Edition {
 // What owners ask of one holder's sales.
 struct Promise {
     int basis_points = 0;
-    Fen least_price = 0;
+    Fen minimum_price = 0;
     std::string franchise = {};  // the tender of the franchise that the holder had in that sector
     bool counts_once = false;    // however many of the owners' sources a product has
 };

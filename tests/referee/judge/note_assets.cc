@@ -121,13 +121,13 @@ void enter_promise(Minutes& minutes, const Event& event) {
             !minutes.revoked.contains(id) && event.time < static_cast<Ms>(other.valid_until_ms())) {
             lowest = is_first ? earlier
                               : Promise{std::min(lowest.basis_points, earlier.basis_points),
-                                        std::min(lowest.least_price, earlier.least_price)};
+                                        std::min(lowest.minimum_price, earlier.minimum_price)};
             is_first = false;
         }
     }
     if (!minutes.assets[grant.asset()].owners.contains(grant.holder())) {
         promise = {std::max(promise.basis_points, lowest.basis_points),
-                   std::max(promise.least_price, lowest.least_price)};
+                   std::max(promise.minimum_price, lowest.minimum_price)};
     }
     for (const auto& [tender, franchise] : minutes.franchises) {
         if (franchise.platform == grant.holder() && franchise.from <= event.time &&

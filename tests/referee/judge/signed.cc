@@ -30,7 +30,7 @@ bool keeps_terms(const Minutes& minutes, const Deal& deal) {
 std::string passed_over(const Minutes& minutes, const wire::CreateListing& terms,
                         const Names& signers) {
     for (const auto& [code, promise] : minutes.promises_behind(terms.asset(), terms.grant())) {
-        if (promise.least_price != 0 &&
+        if (promise.minimum_price != 0 &&
             std::ranges::none_of(minutes.assets.at(code).owners, [&](const auto& owner) {
                 return signers.contains(owner.first);
             })) {

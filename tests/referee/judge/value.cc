@@ -189,16 +189,16 @@ void ask_franchises(const Minutes& minutes, const Deal& deal, Findings& findings
     }
 }
 
-void ask_least_price(const Minutes& minutes, const Event& event, const std::string& asset,
-                     const std::string& grant, const Names& givers, Findings& findings) {
+void ask_minimum_price(const Minutes& minutes, const Event& event, const std::string& asset,
+                       const std::string& grant, const Names& givers, Findings& findings) {
     for (const auto& [code, promise] : minutes.promises_behind(asset, grant)) {
         const bool has_agreed =
             std::ranges::any_of(owners_ever(minutes.assets.at(code)),
                                 [&](const auto& one) { return givers.contains(one); });
-        if (money_in(event.act.operation) < promise.least_price && !has_agreed) {
+        if (money_in(event.act.operation) < promise.minimum_price && !has_agreed) {
             breach_value(findings, "below-least-price",
                          title_of(event.act) + " lets " + code + " out for less than " +
-                             to_string(promise.least_price));
+                             to_string(promise.minimum_price));
         }
     }
 }
@@ -220,8 +220,8 @@ void ask_value(Watch& watch, const Event& event, Findings& findings) {
         const Deal& deal = minutes.deals.at(event.receipt.subject);
         ask_franchises(minutes, deal, findings);
         if (!deal.terms->has_calls() && deal.terms->constraints().empty()) {
-            ask_least_price(minutes, event, deal.asset(), deal.terms->grant(),
-                            {deal.seller, deal.buyer}, findings);
+            ask_minimum_price(minutes, event, deal.asset(), deal.terms->grant(),
+                              {deal.seller, deal.buyer}, findings);
         }
     }
     const Names texts = texts_in(operation);
@@ -234,7 +234,7 @@ void ask_value(Watch& watch, const Event& event, Findings& findings) {
             const Request unpaid{
                 .server = asset.owners.begin()->first, .asset = code, .is_sample = is_sample};
             if (watch.ledger.access(unpaid).code == Code::kOk) {
-                ask_least_price(minutes, event, code, "", asset.signers, findings);
+                ask_minimum_price(minutes, event, code, "", asset.signers, findings);
             }
         }
     }

@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "client/support/quota_trial.h"
+#include "client/support/quota_dry_run.h"
 #include "tests/support/catch.h"
 
 namespace sanquan::cli {
@@ -56,16 +56,16 @@ TEST_CASE("a batch that failed is not delivered again", "[cli]") {
     CHECK(deliveries == 1);
 }
 
-TEST_CASE("a trial holds the start of a batch, without a gap", "[cli]") {
+TEST_CASE("a dry run holds the start of a batch, without a gap", "[cli]") {
     wire::Operation light;
     light.mutable_certify_asset();
     wire::Operation large;
     large.mutable_certify_asset()->set_asset(std::string(limits::kTransactionBytesMax, 'a'));
-    Trial trial;
-    CHECK(trial.add(light));
-    CHECK_FALSE(trial.add(large));
-    CHECK_FALSE(trial.add(light));
-    CHECK(trial.size() == 1);
+    DryRun dry_run;
+    CHECK(dry_run.add(light));
+    CHECK_FALSE(dry_run.add(large));
+    CHECK_FALSE(dry_run.add(light));
+    CHECK(dry_run.size() == 1);
 }
 
 }  // namespace

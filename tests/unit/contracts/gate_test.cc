@@ -70,7 +70,7 @@ constexpr std::array<GateEvent, static_cast<std::size_t>(Reason::kCount)> kRefus
     {"not_cleared",         "1111   111    .... .... 111    ..", {"REVIEW_EXPIRED"}},
     {"later_franchise",     "1122   211    222. .... ...    .2", {"FRANCHISE_NEEDED", "FRANCHISE_REQUIRED"}},
     {"seller_dismissed",    "1111   111    111. .... ...    .1", {"GRANT_REVOKED"}},
-    {"least_price",         "1111   111    1... .... 11.    1.", {"BELOW_LEAST_PRICE"}},
+    {"minimum_price",         "1111   111    1... .... 11.    1.", {"BELOW_LEAST_PRICE"}},
     {"asset_statement",     "1111   111    1111 11.1 111    1.", {"ANSWER_OVERDUE"}},
     {"seller_statement",    "1111   111    111. .... ...    1.", {"ANSWER_OVERDUE"}},
     {"no_title",            "1111   111    111. .... 111    11", {"COPY_NEEDS_CONSENT"}},

@@ -1,14 +1,14 @@
 // Goal: an operation that somebody adds later cannot move money in a way that a repeat would move it again.
-// Method: the test writes what such an operation would write, and hands that to the door.
+// Method: the test writes what such an operation would write, and hands that to the postcondition.
 #include "contracts/core/checks.h"
 #include "contracts/money/balances.h"
-#include "contracts/postconditions/doors.h"
+#include "contracts/postconditions/postconditions.h"
 #include "tests/support/catch.h"
 #include "tests/unit/contracts/world.h"
 
 namespace sanquan::contracts::testing {
 
-TEST_CASE("The door for payments refuses money that moves without a reference",
+TEST_CASE("The postcondition for payments refuses money that moves without a reference",
           "[contracts][payment]") {
     World world;
     const Context context = world.context();
@@ -18,8 +18,8 @@ TEST_CASE("The door for payments refuses money that moves without a reference",
     overlay.begin();
     const Overlay::Position start = overlay.position();
     const auto judge = [&] {
-        Passage passage(operation, context, overlay, start, outcome);
-        return pass_payment_door(passage);
+        WriteSet writes(operation, context, overlay, start, outcome);
+        return check_payment_postcondition(writes);
     };
     CHECK(judge().passed());
 

@@ -1,4 +1,4 @@
-// Reports give the figures that docs/reference/journal.md defines. reports.table and reminders.table run real operations and ask after
+// Reports give the figures that docs/reference/reports.md defines. reports.table and reminders.table run real operations and ask after
 // each step; the cases here supply journal rows.
 #include "node/reports/reports.h"
 

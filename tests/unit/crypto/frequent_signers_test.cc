@@ -14,7 +14,7 @@ namespace sanquan {
 namespace {
 
 constexpr std::size_t kEnough = FrequentSigners::kSignaturesPerTable;
-constexpr std::size_t kForSeat = FrequentSigners::kSignaturesPerSeat;
+constexpr std::size_t kForSlot = FrequentSigners::kSignaturesPerSeat;
 
 // Presents a signature of "signed" as one of `message`, and returns how often it passed.
 std::size_t present(FrequentSigners& signers, const SigningKey& key, std::size_t times,
@@ -65,7 +65,7 @@ TEST_CASE("the library overrules a wrong table, and no table is asked again",
     TableAlarm alarm([&](const std::string&) { ++heard; });
     FrequentSigners signers(alarm, 8 * kEnough, make_wrong_table);
     const SigningKey key = SigningKey::generate(algorithm);
-    present(signers, key, algorithm == KeyAlgorithm::kSm2 ? kForSeat : kEnough);
+    present(signers, key, algorithm == KeyAlgorithm::kSm2 ? kForSlot : kEnough);
     CHECK(present(signers, key, 1, "forged") == 0);
     CHECK(alarm.reason().empty());
     // Only another node can notice a wrong acceptance.
@@ -88,24 +88,24 @@ TEST_CASE("the self-test passes, and finds a wrong table", "[crypto][frequent_si
     }));
 }
 
-TEST_CASE("a recent SM2 key takes a free seat, and keeps it until it falls silent",
+TEST_CASE("a recent SM2 key takes a free slot, and keeps it until it falls silent",
           "[crypto][frequent_signers]") {
     constexpr std::size_t kPeriod = 2 * kEnough;
     TableAlarm alarm;
-    FrequentSigners signers(alarm, kPeriod, make_table, /*seats=*/1);
-    const SigningKey seated = SigningKey::generate(KeyAlgorithm::kSm2);
-    CHECK(present(signers, seated, kForSeat, "forged") == 0);
-    present(signers, seated, kForSeat - 1);
-    CHECK_FALSE(signers.table_of(seated.public_key()));
-    present(signers, seated, 1);
-    const auto table = signers.table_of(seated.public_key());
+    FrequentSigners signers(alarm, kPeriod, make_table, /*slots=*/1);
+    const SigningKey recent = SigningKey::generate(KeyAlgorithm::kSm2);
+    CHECK(present(signers, recent, kForSlot, "forged") == 0);
+    present(signers, recent, kForSlot - 1);
+    CHECK_FALSE(signers.table_of(recent.public_key()));
+    present(signers, recent, 1);
+    const auto table = signers.table_of(recent.public_key());
     REQUIRE(table);
     for (const auto other : {KeyAlgorithm::kEd25519, KeyAlgorithm::kEcdsaP256}) {
         CHECK_FALSE(
-            signers.verify({other, seated.public_key().bytes}, "signed", seated.sign("signed")));
+            signers.verify({other, recent.public_key().bytes}, "signed", recent.sign("signed")));
     }
 
-    // A busy key needs no seat.
+    // A busy key needs no slot.
     const SigningKey busy = SigningKey::generate(KeyAlgorithm::kSm2);
     present(signers, busy, kEnough - 1);
     CHECK_FALSE(signers.table_of(busy.public_key()));
@@ -114,14 +114,14 @@ TEST_CASE("a recent SM2 key takes a free seat, and keeps it until it falls silen
 
     const SigningKey filler = SigningKey::generate();
     for (int period = 0; period < 3; ++period) {
-        CHECK(present(signers, seated, 1) == 1);
+        CHECK(present(signers, recent, 1) == 1);
         present(signers, filler, kPeriod - 1);
-        CHECK(signers.table_of(seated.public_key()) == table);
+        CHECK(signers.table_of(recent.public_key()) == table);
     }
     present(signers, filler, kPeriod);
-    CHECK_FALSE(signers.table_of(seated.public_key()));
+    CHECK_FALSE(signers.table_of(recent.public_key()));
     CHECK_FALSE(signers.table_of(busy.public_key()));
-    present(signers, busy, kForSeat);
+    present(signers, busy, kForSlot);
     CHECK(signers.table_of(busy.public_key()));
     CHECK_FALSE(alarm.is_raised());
 }

@@ -30,10 +30,10 @@ StateWrites numbered_orders(int first, int end, wire::OrderStatus status = wire:
 }
 
 std::size_t sellers_subjects(const Result<SubjectIndex::Level>& level,
-                             lists::Outlook outlook = {}) {
+                             lists::TimeRange range = {}) {
     REQUIRE(level.has_value());
     std::size_t count = 0;
-    REQUIRE(lists::visit_current(level->read, lists::list(lists::Shelf::kParty, "seller"), outlook,
+    REQUIRE(lists::visit_current(level->read, lists::list(lists::ListKind::kParty, "seller"), range,
                                  [&](ByteView, ByteView) { ++count; })
                 .has_value());
     return count;

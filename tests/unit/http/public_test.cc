@@ -13,10 +13,10 @@
 #include <thread>
 #include <vector>
 
+#include "client/support/http/connection_slots.h"
 #include "client/support/http/curl.h"
 #include "client/support/http/fair_shares.h"
 #include "client/support/http/public_server.h"
-#include "client/support/http/seats.h"
 
 namespace sanquan {
 namespace {
@@ -151,18 +151,18 @@ TEST_CASE("those who hold shares leave room for a newcomer") {
 
 TEST_CASE("the visitor with most connections makes room, but never with one that works") {
     const int socket = ::socket(AF_INET, SOCK_STREAM, 0);
-    Seats seats(3);
-    const auto modest = seats.take("modest", socket).value();
-    const auto working = seats.take("greedy", socket).value();
-    const auto slow = seats.take("greedy", socket).value();
-    seats.note(working, Seats::Doing::kWorking);
-    seats.note(slow, Seats::Doing::kAwaitingClient);
-    const auto newcomer = seats.take("new", socket).value();
+    ConnectionSlots slots(3);
+    const auto modest = slots.take("modest", socket).value();
+    const auto working = slots.take("greedy", socket).value();
+    const auto slow = slots.take("greedy", socket).value();
+    slots.note(working, ConnectionSlots::Activity::kWorking);
+    slots.note(slow, ConnectionSlots::Activity::kAwaitingClient);
+    const auto newcomer = slots.take("new", socket).value();
     CHECK(std::array{modest->socket, working->socket, slow->socket} ==
           std::array{socket, socket, -1});
-    seats.note(modest, Seats::Doing::kWorking);
-    seats.note(newcomer, Seats::Doing::kWorking);
-    CHECK_FALSE(seats.take("late", socket));
+    slots.note(modest, ConnectionSlots::Activity::kWorking);
+    slots.note(newcomer, ConnectionSlots::Activity::kWorking);
+    CHECK_FALSE(slots.take("late", socket));
     ::close(socket);
 }
 

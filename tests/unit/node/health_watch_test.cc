@@ -29,7 +29,7 @@ struct WatchedNode {
 
     HealthWatch::Clock::time_point now;
     HealthWatch watch{std::chrono::seconds(35), now};
-    Vitals vitals;
+    HealthReadings vitals;
 };
 
 TEST_CASE_METHOD(WatchedNode, "six validators need five, and followers do not count",

@@ -1,5 +1,5 @@
 // Goal: a host stores only whole files with the right fingerprint, within each seller's quota, and refuses odd names.
-// Method: the desk works on a real folder, without a server or a ledger.
+// Method: the upload handler works on a real folder, without a server or a ledger.
 #include <fstream>
 #include <string>
 #include <thread>
@@ -7,7 +7,7 @@
 #include "client/seller/health/stock_check.h"
 #include "client/seller/host/host_request.h"
 #include "client/seller/host/host_settings.h"
-#include "client/seller/host/upload_desk.h"
+#include "client/seller/host/upload_handler.h"
 #include "client/seller/storage/fingerprints.h"
 #include "tests/support/catch.h"
 #include "tests/unit/client/temporary_folder.h"
@@ -20,9 +20,9 @@ struct HostFixture {
     TemporaryFolder home;
     DeafListener listener;
     ServiceLog log{listener};
-    FileShelf shelf{home.path, HashAlgorithm::kSm3, log};
-    HostedFiles files{home.path, HashAlgorithm::kSm3, "", shelf};
-    UploadDesk desk{files, [](const std::string&) { return 200'000U; }};
+    FileLocator locator{home.path, HashAlgorithm::kSm3, log};
+    HostedFiles files{home.path, HashAlgorithm::kSm3, "", locator};
+    UploadHandler upload_handler{files, [](const std::string&) { return 200'000U; }};
     std::string content = hash(HashAlgorithm::kSm3, {"rainfall"}).hex();
 
     // As a bad sector does: the bytes change, and the host remembers this version as sound.
@@ -38,7 +38,8 @@ struct HostFixture {
     std::string send(const std::string& seller, std::uint64_t offset, ByteView bytes,
                      std::uint64_t size = 8) {
         for (;;) {
-            const auto got = desk.take_piece(seller, {"A-1", content, size, offset, bytes});
+            const auto got =
+                upload_handler.take_piece(seller, {"A-1", content, size, offset, bytes});
             if (!got) {
                 return std::string(text(got.error().code));
             }
@@ -61,7 +62,7 @@ TEST_CASE_METHOD(HostFixture, "a piece out of turn is ignored, and a wrong file 
     CHECK(send("X-A", 0, "rainfall") == "stored");
     CHECK(send("X-A", 0, "snowfall") == "stored");
     CHECK(files.open("X-A", "A-1", content));
-    CHECK(desk.take_sample("X-A", {"A-1", content, 4, 0, "rain"}).error().code ==
+    CHECK(upload_handler.take_sample("X-A", {"A-1", content, 4, 0, "rain"}).error().code ==
           Code::kWrongContent);
 }
 
@@ -70,7 +71,7 @@ TEST_CASE_METHOD(HostFixture, "two sellers of one file do not notice each other"
     CHECK(send("X-B", 0, "") == "0");
     CHECK_FALSE(files.open("X-B", "../../X-A/editions/A-1", content));
     CHECK(send("X-B", 0, "rainfall") == "stored");
-    REQUIRE(desk.remove_if("X-B", [](const HostedFile&) { return true; }));
+    REQUIRE(upload_handler.remove_if("X-B", [](const HostedFile&) { return true; }));
     CHECK(files.load_sellers() == std::vector<std::string>{"X-A"});
     CHECK(files.open("X-A", "A-1", content));
 }
@@ -87,9 +88,9 @@ TEST_CASE_METHOD(HostFixture, "an upload or a delivery finds a bad sector", "[ho
     rot();
     CHECK(send("X-A", 0, "") == "0");
     CHECK(send("X-A", 0, "rainfall") == "stored");
-    CHECK(shelf.reread_if_quick(files.open("X-A", "A-1", content).value(), content));
+    CHECK(locator.reread_if_quick(files.open("X-A", "A-1", content).value(), content));
     rot();
-    CHECK_FALSE(shelf.reread_if_quick(files.open("X-A", "A-1", content).value(), content));
+    CHECK_FALSE(locator.reread_if_quick(files.open("X-A", "A-1", content).value(), content));
     CHECK_FALSE(files.open("X-A", "A-1", content));
 }
 
@@ -109,7 +110,7 @@ TEST_CASE_METHOD(HostFixture, "the stock check finds what is owed, on every page
             after + 1;
         return api::EditionPage(api::Part::unchecked(page));
     };
-    StockCheck check({.read_every = std::chrono::milliseconds(1)}, {shelf, &files}, load, log);
+    StockCheck check({.read_every = std::chrono::milliseconds(1)}, {locator, &files}, load, log);
     const auto comes_to = [&](std::uint64_t missing, std::uint64_t damaged) {
         const auto deadline = std::chrono::steady_clock::now() + std::chrono::seconds(60);
         while (std::chrono::steady_clock::now() < deadline) {
@@ -134,7 +135,7 @@ TEST_CASE_METHOD(HostFixture, "an unfinished file counts in full against the quo
     CHECK(send("X-A", 0, "", 200'001) == "HOST_QUOTA_FULL");
     CHECK(send("X-A", 0, "r", 150'000) == "1");
     CHECK(send("X-A", 0, "rainfall") == "HOST_QUOTA_FULL");
-    CHECK(desk.take_sample("X-A", {"A-1", content, 8, 0, "rainfall"}).error().code ==
+    CHECK(upload_handler.take_sample("X-A", {"A-1", content, 8, 0, "rainfall"}).error().code ==
           Code::kHostQuotaFull);
     CHECK(send("X-A", 1, "a", 150'000) == "2");
     CHECK(send("X-B", 0, "r", 200'000) == "1");

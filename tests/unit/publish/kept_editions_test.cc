@@ -10,7 +10,7 @@
 
 #include "client/seller/health/offer_health.h"
 #include "client/seller/storage/edition_keeper.h"
-#include "client/seller/storage/file_shelf.h"
+#include "client/seller/storage/file_locator.h"
 #include "client/support/read_file.h"
 #include "tests/support/catch.h"
 #include "tests/unit/client/temporary_folder.h"
@@ -21,11 +21,11 @@ namespace {
 
 using std::chrono::seconds;
 
-struct ShelfFixture {
+struct LocatorFixture {
     TemporaryFolder home;
     DeafListener listener;
     ServiceLog log{listener};
-    FileShelf shelf{home.path, HashAlgorithm::kSha256, log};
+    FileLocator locator{home.path, HashAlgorithm::kSha256, log};
 
     std::filesystem::path write(const std::string& name, const std::string& content) const {
         std::ofstream(home.path / name) << content;
@@ -37,20 +37,20 @@ struct ShelfFixture {
     }
 
     Code find(const std::string& wanted) {
-        const auto file = shelf.open("A-1", wanted);
+        const auto file = locator.open("A-1", wanted);
         return file ? Code::kOk : file.error().code;
     }
 };
 
-TEST_CASE_METHOD(ShelfFixture, "a sold file outlasts its original, with its salt", "[serve]") {
+TEST_CASE_METHOD(LocatorFixture, "a sold file outlasts its original, with its salt", "[serve]") {
     const Bytes salt(kDigestBytes, 's');
     const std::string sold = fingerprint("sold", salt);
     REQUIRE(add_served_files(home.path,
                              {{.asset = "A-1", .path = write("a.csv", "sold"), .salt = salt}}));
-    EditionKeeper(home.path, HashAlgorithm::kSha256, shelf, log)
-        .keep("A-1", sold, shelf.open("A-1", sold).value());
+    EditionKeeper(home.path, HashAlgorithm::kSha256, locator, log)
+        .keep("A-1", sold, locator.open("A-1", sold).value());
     write("a.csv", "overwritten");
-    CHECK(shelf.open("A-1", sold).value().salt == salt);
+    CHECK(locator.open("A-1", sold).value().salt == salt);
     CHECK(read_whole_file(find_kept_edition(home.path, "A-1", sold).value().path, 99) == "sold");
 
     write("editions/A-1/" + sold, "damaged");
@@ -59,7 +59,7 @@ TEST_CASE_METHOD(ShelfFixture, "a sold file outlasts its original, with its salt
     CHECK(std::filesystem::is_empty(home.path / "editions/A-1"));
 }
 
-TEST_CASE_METHOD(ShelfFixture, "a copy that fails leaves nothing behind", "[serve]") {
+TEST_CASE_METHOD(LocatorFixture, "a copy that fails leaves nothing behind", "[serve]") {
     const auto refusal = [this](const FileToKeep& wanted, bool goes_on) {
         return keep_edition(home.path, HashAlgorithm::kSha256, wanted,
                             [=](std::uint64_t) { return goes_on; })
@@ -75,7 +75,7 @@ TEST_CASE_METHOD(ShelfFixture, "a copy that fails leaves nothing behind", "[serv
     CHECK_FALSE(find_kept_edition(home.path, "A-1", "../../a.csv"));
 }
 
-TEST_CASE_METHOD(ShelfFixture, "an old edition is found among many listed files", "[serve]") {
+TEST_CASE_METHOD(LocatorFixture, "an old edition is found among many listed files", "[serve]") {
     std::vector<ServedFile> files;
     files.reserve(30);
     for (int day = 0; day < 30; ++day) {
@@ -84,7 +84,8 @@ TEST_CASE_METHOD(ShelfFixture, "an old edition is found among many listed files"
     REQUIRE(add_served_files(home.path, files));
     CHECK(find(fingerprint("29")) == Code::kOk);
     const auto deadline = std::chrono::steady_clock::now() + seconds(60);
-    while (shelf.places_of("A-1").is_being_hashed && std::chrono::steady_clock::now() < deadline) {
+    while (locator.places_of("A-1").is_being_hashed &&
+           std::chrono::steady_clock::now() < deadline) {
         std::this_thread::yield();
     }
     CHECK(find(fingerprint("0")) == Code::kOk);

@@ -1,4 +1,4 @@
-// Goal: a service's document becomes routes and parameters, and gives nothing inner away. Method: small documents of each dialect.
+// Goal: a service's document becomes routes and parameters, and gives nothing redactor away. Method: small documents of each dialect.
 #include <fmt/format.h>
 
 #include <string>
@@ -6,8 +6,8 @@
 
 #include "client/support/write_file.h"
 #include "client/trade/sell/api/api_sale.h"
-#include "client/trade/sell/api/inner_words.h"
 #include "client/trade/sell/api/openapi_sale.h"
+#include "client/trade/sell/api/redactor.h"
 #include "client/trade/sell/sale_note.h"
 #include "ledger/base/text.h"
 #include "tests/support/catch.h"
@@ -219,18 +219,19 @@ TEST_CASE("a broken or endless document is refused", "[openapi]") {
     }
 }
 
-TEST_CASE("public texts lose only what is inner", "[openapi]") {
-    InnerWords inner;
-    inner.add_host_of("http://rain:8000/api");
-    inner.add_path("/day/{day}");
-    inner.add_path("/雨量");
-    inner.add_secrets("Host: rain:8000\r\nAuthorization: Bearer s3cr3t-word\r\nX-Version: 2\r\n");
-    CHECK(inner.public_text("rain in mm/day,\n2 a day", 99) == "rain in mm/day, 2 a day");
-    CHECK(inner.public_text("See `/day/7` at RAIN:8000 or 10.0.0.7 with key=s3cr3t-word", 99) ==
+TEST_CASE("public texts lose only what is internal", "[openapi]") {
+    Redactor redactor;
+    redactor.add_host_of("http://rain:8000/api");
+    redactor.add_path("/day/{day}");
+    redactor.add_path("/雨量");
+    redactor.add_secrets(
+        "Host: rain:8000\r\nAuthorization: Bearer s3cr3t-word\r\nX-Version: 2\r\n");
+    CHECK(redactor.public_text("rain in mm/day,\n2 a day", 99) == "rain in mm/day, 2 a day");
+    CHECK(redactor.public_text("See `/day/7` at RAIN:8000 or 10.0.0.7 with key=s3cr3t-word", 99) ==
           "See … at … or … with …");
-    CHECK(inner.public_text("见http://wiki/a，或 /雨量 接口", 99) == "见…，或 … 接口");
-    CHECK(inner.public_text("逐日降雨量", 14) == "逐日降…");
-    CHECK(check_name(inner.public_text("\u200B rain\u00A0\x1B ", 99)));
+    CHECK(redactor.public_text("见http://wiki/a，或 /雨量 接口", 99) == "见…，或 … 接口");
+    CHECK(redactor.public_text("逐日降雨量", 14) == "逐日降…");
+    CHECK(check_name(redactor.public_text("\u200B rain\u00A0\x1B ", 99)));
 }
 
 }  // namespace

@@ -52,7 +52,7 @@ class EditionLedger final : public Ledger {
     std::vector<Object> editions{
         {{"number", 1}, {"content", digest_of_text("first")}, {"state", "OK"}}};
     std::map<std::string, Object> answers;  // to other targets, by their beginning
-    Code trial = Code::kOk;
+    Code dry_run = Code::kOk;
     Code verdict = Code::kOk;
     bool loses_receipt = false;
     std::size_t hidden = 0;  // so many editions are too old for a page of the newest
@@ -72,7 +72,7 @@ class EditionLedger final : public Ledger {
     }
 
     Result<Object> post(const std::string& /*target*/, const Object& /*body*/) override {
-        return api::completed(api::DryRun::kShape, receipt(trial, 1));
+        return api::completed(api::DryRun::kShape, receipt(dry_run, 1));
     }
 
     Result<Sent> send(const Submission& submission) override {
@@ -270,7 +270,7 @@ TEST_CASE_METHOD(Publisher, "a repeat puts a missing or damaged copy back", "[pu
     CHECK(has_copy("12 mm"));
 
     ledger.hidden = 1;
-    ledger.trial = Code::kEditionExists;
+    ledger.dry_run = Code::kEditionExists;
     CHECK(publish("old.csv", "first") == kRepeated);
     CHECK(has_copy("first"));
     CHECK(ledger.sent.size() == 1);
@@ -287,7 +287,7 @@ TEST_CASE_METHOD(Publisher, "a refusal, a dry run and bad input leave no copy", 
     request.is_dry_run = true;
     CHECK(publish("a.csv", "a", request) == PublishOutcome::kNotSigned);
     CHECK(publish("a.csv", "first", request) == kRepeated);
-    ledger.trial = Code::kSeriesNotApproved;
+    ledger.dry_run = Code::kSeriesNotApproved;
     CHECK(try_publish("a.csv", "a").value().refusal == Code::kSeriesNotApproved);
     CHECK(try_publish("a.csv", "").error().code == Code::kBadRequest);
     CHECK(try_publish("a.csv", "a", dated("2026-02-30")).error().code == Code::kBadRequest);
@@ -299,7 +299,7 @@ TEST_CASE_METHOD(Publisher, "a refusal, a dry run and bad input leave no copy", 
     CHECK(ledger.sent.empty());
     CHECK(seller::load_kept_assets(seller.folder).empty());
 
-    ledger.trial = Code::kOk;
+    ledger.dry_run = Code::kOk;
     ledger.verdict = Code::kSeriesNotApproved;
     CHECK(publish("a.csv", "a") == PublishOutcome::kRefused);
     CHECK_FALSE(has_copy("a"));

@@ -387,20 +387,20 @@ Result<json::object> SaleWorld::get(const std::string& target) {
 }
 
 Result<json::object> SaleWorld::post(const std::string& /*target*/, const json::object& body) {
-    Submission trial;
+    Submission dry_run;
     for (const auto& operation : member_objects(as_received(body), "operations")) {
-        SANQUAN_TRY(from_json(operation, trial.operations.emplace_back()));
+        SANQUAN_TRY(from_json(operation, dry_run.operations.emplace_back()));
     }
-    return api::completed(api::DryRun::kShape, run_atomically(trial, /*is_trial=*/true).answer);
+    return api::completed(api::DryRun::kShape, run_atomically(dry_run, /*is_dry_run=*/true).answer);
 }
 
 Result<Sent> SaleWorld::send(const Submission& submission) {
     REQUIRE(submission.mode == wire::ATOMIC);
     REQUIRE_FALSE(preview.empty());
-    return run_atomically(submission, /*is_trial=*/false);
+    return run_atomically(submission, /*is_dry_run=*/false);
 }
 
-Sent SaleWorld::run_atomically(const Submission& submission, bool is_trial) {
+Sent SaleWorld::run_atomically(const Submission& submission, bool is_dry_run) {
     Sent sent;
     json::array& results = sent.answer["receipt"].emplace_object()["results"].emplace_array();
     world.tick(1);
@@ -424,7 +424,7 @@ Sent SaleWorld::run_atomically(const Submission& submission, bool is_trial) {
             break;
         }
     }
-    if (is_trial || sent.refusal != Code::kOk) {
+    if (is_dry_run || sent.refusal != Code::kOk) {
         world.state().rollback();
     } else {
         world.state().commit();

@@ -87,7 +87,7 @@ class SaleWorld : public Ledger, public SaleListener, public TimeSource {
     std::string report;
 
   private:
-    Sent run_atomically(const Submission& submission, bool is_trial);
+    Sent run_atomically(const Submission& submission, bool is_dry_run);
 
     cli::Context context_;
     Member member_;

@@ -18,7 +18,7 @@ from .disk import move_file
 from .series import Edition
 
 _STATE_FILE = ".sanquan-editions.json"
-_SHELVES = ("", "replaced", "stopped")
+_SUBFOLDERS = ("", "replaced", "stopped")
 _NAME_LENGTH_MAX = 60
 
 
@@ -92,7 +92,7 @@ class EditionFolder:
 
     def file_of(self, edition: Edition) -> Path:
         """Where the edition is, or otherwise where it is downloaded."""
-        places = [self.path / shelf / edition_file_name(edition) for shelf in _SHELVES]
+        places = [self.path / subfolder / edition_file_name(edition) for subfolder in _SUBFOLDERS]
         return next((place for place in places if place.exists()), places[0])
 
     def voucher_file(self, order: str) -> Path:
@@ -124,8 +124,8 @@ class EditionFolder:
         require(held == self.asset, "OUTPUT_EXISTS", f"{self.path} holds the editions of {held}; choose another folder")
         self.state, self._saved = state, json.dumps(state)
 
-    def _move(self, edition: Edition, shelf: str) -> bool:
-        source, wanted = self.file_of(edition), self.path / shelf / edition_file_name(edition)
+    def _move(self, edition: Edition, subfolder: str) -> bool:
+        source, wanted = self.file_of(edition), self.path / subfolder / edition_file_name(edition)
         if source == wanted or not source.exists():
             return False
         target, copy = wanted, 0

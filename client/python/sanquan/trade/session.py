@@ -77,8 +77,8 @@ class Session:
 
     async def would_refuse(self, operation: wire.Operation) -> Refused | None:
         """The refusal that the operation would get now, without leaving it on the ledger."""
-        trial = await self.client.dry_run(await self.client.build(operation))
-        return None if trial.accepted else await self.refusal(trial)
+        dry_run = await self.client.dry_run(await self.client.build(operation))
+        return None if dry_run.accepted else await self.refusal(dry_run)
 
     async def has_editions(self) -> bool:
         """Whether the ledger's rules know editions, plans, renewals and refunds."""

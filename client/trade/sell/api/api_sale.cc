@@ -272,8 +272,8 @@ Status save_api(const SellingParty& party, const Sale& sale) {
                : seller::save_route_guides(party.folder, sale.file.asset, sale.guides);
 }
 
-Status read_least_call_price(Ledger& ledger, const SellingParty& party, Sale& sale) {
-    sale.least_call_price.reset();
+Status read_minimum_call_price(Ledger& ledger, const SellingParty& party, Sale& sale) {
+    sale.minimum_call_price.reset();
     const std::string grant = binding_grant(party, sale);
     const bool sells_calls = sale.is_api() || (sale.listed && sale.listed->has_calls());
     if (!party.has_rules_4 || !sells_calls || grant.empty()) {
@@ -283,8 +283,8 @@ Status read_least_call_price(Ledger& ledger, const SellingParty& party, Sale& sa
     wire::PromiseRecord promise;
     SANQUAN_TRY(read_record(record, promise));
     if (promise.has_call_price_min()) {
-        *sale.least_call_price.emplace().mutable_price() = promise.call_price_min();
-        sale.least_call_price->set_per_calls(std::max(promise.per_calls(), 1U));
+        *sale.minimum_call_price.emplace().mutable_price() = promise.call_price_min();
+        sale.minimum_call_price->set_per_calls(std::max(promise.per_calls(), 1U));
     }
     return {};
 }

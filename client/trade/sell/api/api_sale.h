@@ -24,7 +24,7 @@ Status read_api_terms(Session& session, const SellingParty& party, Sale& sale);
 Status save_api(const SellingParty& party, const Sale& sale);
 
 // Finds the minimum price of a call in the grant that binds the operator or protects the co-owners.
-Status read_least_call_price(Ledger& ledger, const SellingParty& party, Sale& sale);
+Status read_minimum_call_price(Ledger& ledger, const SellingParty& party, Sale& sale);
 
 // Whether a call costs less in `offer` than in `least`, or is priced in another currency.
 bool undercuts(const wire::CallOffer& offer, const wire::CallOffer& least);

@@ -111,7 +111,7 @@ std::string_view list_separator(const OpenApiNode& parameter) {
 
 class GuideWriter {
   public:
-    explicit GuideWriter(const InnerWords& inner) : inner_(inner) {}
+    explicit GuideWriter(const Redactor& redactor) : redactor_(redactor) {}
 
     void add_parameter(seller::RouteParameter shown, const OpenApiNode& node) {
         if (guide_.parameters.size() == kGuideParametersMax || !is_showable(shown.name) ||
@@ -125,8 +125,8 @@ class GuideWriter {
         // Swagger 2 and the fields of a body have no schema apart from themselves.
         const OpenApiNode schema = media.child("schema").exists() ? media.child("schema") : media;
         const OpenApiNode item = schema.child("items").exists() ? schema.child("items") : schema;
-        shown.type = inner_.public_text(type_words(schema), kGuideValueBytesMax);
-        shown.description = inner_.public_text(
+        shown.type = redactor_.public_text(type_words(schema), kGuideValueBytesMax);
+        shown.description = redactor_.public_text(
             (node.text("description").empty() ? schema : node).text("description"),
             kGuideMeaningBytesMax);
         if (!names_a_secret(shown.name) && schema.text("format") != "password") {
@@ -178,7 +178,7 @@ class GuideWriter {
 
   private:
     [[nodiscard]] bool is_showable(std::string_view value) const {
-        return check_name(value, kGuideValueBytesMax) && !inner_.occur_in(value);
+        return check_name(value, kGuideValueBytesMax) && !redactor_.would_redact(value);
     }
 
     [[nodiscard]] std::string value_text(const json::value& value) const {
@@ -204,7 +204,7 @@ class GuideWriter {
 
     [[nodiscard]] std::string json_text(const json::value& value) const {
         const std::string written =
-            value.is_structured() ? GuideWriter(inner_).json_of(value) : value_text(value);
+            value.is_structured() ? GuideWriter(redactor_).json_of(value) : value_text(value);
         return is_showable(written) ? written : "";
     }
 
@@ -265,7 +265,7 @@ class GuideWriter {
         return fmt::format("{{{}}}", fmt::join(parts, ","));
     }
 
-    const InnerWords& inner_;
+    const Redactor& redactor_;
     seller::RouteGuide guide_;
     std::size_t values_ = 0;  // BOUND: a schema may contain itself
 };
@@ -296,8 +296,8 @@ void add_request_body(const OpenApiNode& root, const ApiOperation& operation, Gu
 }  // namespace
 
 seller::RouteGuide make_route_guide(const OpenApiNode& root, const ApiOperation& operation,
-                                    const InnerWords& inner) {
-    GuideWriter writer(inner);
+                                    const Redactor& redactor) {
+    GuideWriter writer(redactor);
     for (const OpenApiNode& parameter : operation.parameters()) {
         const std::string name = parameter.text("name");
         const std::string place = parameter.text("in");
@@ -325,7 +325,8 @@ seller::RouteGuide make_route_guide(const OpenApiNode& root, const ApiOperation&
         add_request_body(root, operation, writer);
     }
     seller::RouteGuide guide = writer.guide();
-    guide.description = inner.public_text(operation.node.text("description"), kGuideTextBytesMax);
+    guide.description =
+        redactor.public_text(operation.node.text("description"), kGuideTextBytesMax);
     if (guide.description == operation.route.about) {
         guide.description.clear();
     }

@@ -2,13 +2,13 @@
 #pragma once
 
 #include "client/seller/apis/route_guide.h"
-#include "client/trade/sell/api/inner_words.h"
 #include "client/trade/sell/api/openapi_operations.h"
+#include "client/trade/sell/api/redactor.h"
 
 namespace sanquan::trade {
 
 // It leaves out cookies, the headers that a buyer cannot send, and every value that may be a secret.
 seller::RouteGuide make_route_guide(const OpenApiNode& root, const ApiOperation& operation,
-                                    const InnerWords& inner);
+                                    const Redactor& redactor);
 
 }  // namespace sanquan::trade

@@ -10,7 +10,7 @@
 #include "client/lib/call_headers.h"
 #include "client/lib/route_path.h"
 #include "client/lib/take_text.h"
-#include "client/trade/sell/api/inner_words.h"
+#include "client/trade/sell/api/redactor.h"
 #include "ledger/base/text.h"
 
 namespace sanquan::trade {

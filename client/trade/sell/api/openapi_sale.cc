@@ -63,23 +63,23 @@ class DocumentSale {
             SANQUAN_TRY_ASSIGN(const auto served, seller::open_api(party.folder, api_));
             header_lines_ = served.header_lines;
         }
-        inner_.add_secrets(header_lines_);
+        redactor_.add_secrets(header_lines_);
         auto urls = server_urls(root_);
         const std::string base =
             place_base(party, urls.empty() ? "" : path_of_url(urls.front()), options);
         urls.push_back(api_.url);
         for (const std::string& url : urls) {
-            inner_.add_host_of(url);
-            inner_.add_path(path_of_url(url));
+            redactor_.add_host_of(url);
+            redactor_.add_path(path_of_url(url));
         }
         SANQUAN_TRY_ASSIGN(operations_, read_operations(session_, root_, base, api_.routes));
         for (const ApiOperation& operation : operations_) {
-            inner_.add_path(
+            redactor_.add_path(
                 operation.route.path.substr(std::min(base.size(), operation.route.path.size())));
         }
         for (ApiOperation& operation : operations_) {
             const std::string summary = operation.node.text("summary");
-            operation.route.about = inner_.public_text(
+            operation.route.about = redactor_.public_text(
                 summary.empty() ? operation.node.text("description") : summary, kApiAboutBytesMax);
         }
         return {};
@@ -134,7 +134,7 @@ class DocumentSale {
               {&options.description, known.description.is_set || known.description_zh.is_set,
                kApiDescriptionBytesMax}}) {
             const std::string words =
-                inner_.public_text(root_.child("info").text(option->name), bytes_max);
+                redactor_.public_text(root_.child("info").text(option->name), bytes_max);
             if (recalled_.file.asset.empty() && !is_known &&
                 !imports::forms::is_among(
                     words, {"", "FastAPI", "OpenAPI definition", "Api Documentation"})) {
@@ -153,7 +153,7 @@ class DocumentSale {
                                                    "{0}：文档中没有 {1}。", name, target)));
                 continue;
             }
-            guides[name] = make_route_guide(root_, *operation, inner_);
+            guides[name] = make_route_guide(root_, *operation, redactor_);
             const auto extra = extra_answer_headers(*operation);
             headers.insert(extra.begin(), extra.end());
         }
@@ -250,7 +250,7 @@ class DocumentSale {
     const Sale& recalled_;
     seller::ApiText api_;
     std::string header_lines_;
-    InnerWords inner_;
+    Redactor redactor_;
     std::vector<ApiOperation> operations_;
 };
 

@@ -1,4 +1,4 @@
-#include "client/trade/sell/api/inner_words.h"
+#include "client/trade/sell/api/redactor.h"
 
 #include <algorithm>
 #include <cctype>
@@ -51,7 +51,7 @@ std::string_view first_word_of(std::string_view text) {
 
 }  // namespace
 
-void InnerWords::add_host_of(std::string_view url) {
+void Redactor::add_host_of(std::string_view url) {
     const std::size_t slashes = url.find("//");
     url.remove_prefix(slashes == std::string_view::npos ? 0 : slashes + 2);
     const std::string place = imports::forms::lower_case(url.substr(0, url.find('/')));
@@ -64,13 +64,13 @@ void InnerWords::add_host_of(std::string_view url) {
     words_.erase("");
 }
 
-void InnerWords::add_path(std::string_view path) {
+void Redactor::add_path(std::string_view path) {
     if (path.size() > 1) {
         paths_.insert(imports::forms::lower_case(path.substr(0, path.find('/', 1))));
     }
 }
 
-void InnerWords::add_secrets(std::string_view header_lines) {
+void Redactor::add_secrets(std::string_view header_lines) {
     for (const std::string& line :
          imports::forms::split(imports::forms::lower_case(header_lines), {"\n"})) {
         std::string_view value = line;
@@ -85,7 +85,7 @@ void InnerWords::add_secrets(std::string_view header_lines) {
     }
 }
 
-bool InnerWords::occur_in(std::string_view text) const {
+bool Redactor::would_redact(std::string_view text) const {
     const std::string lower = imports::forms::lower_case(text);
     const auto occurs = [&lower](const std::string& word) { return has_whole_word(lower, word); };
     return lower.find("://") != std::string::npos || has_private_address(lower) ||
@@ -93,18 +93,18 @@ bool InnerWords::occur_in(std::string_view text) const {
            (lower.find('/') != std::string::npos && std::ranges::any_of(paths_, occurs));
 }
 
-std::string InnerWords::public_text(std::string_view text, std::size_t bytes_max) const {
+std::string Redactor::public_text(std::string_view text, std::size_t bytes_max) const {
     const std::string line = imports::forms::tidy(text, imports::forms::TextKind::kName);
     std::string shown;
     for (std::string_view rest = line; !rest.empty();) {
         std::string_view word = first_word_of(rest);
         // A path may go on in Chinese.
         if (const auto longer = rest.substr(0, rest.find(' '));
-            word.ends_with('/') && occur_in(longer)) {
+            word.ends_with('/') && would_redact(longer)) {
             word = longer;
         }
         rest.remove_prefix(word.size());
-        const std::string_view piece = occur_in(word) ? kLeftOut : word;
+        const std::string_view piece = would_redact(word) ? kLeftOut : word;
         if (shown.size() + piece.size() + (rest.empty() ? 0 : kLeftOut.size()) > bytes_max) {
             return shown.append(kLeftOut);
         }

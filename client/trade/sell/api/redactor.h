@@ -10,7 +10,7 @@
 
 namespace sanquan::trade {
 
-class InnerWords {
+class Redactor {
   public:
     void add_host_of(std::string_view url);
     void add_path(std::string_view path);
@@ -18,7 +18,7 @@ class InnerWords {
     void add_secrets(std::string_view header_lines);
 
     // Every URL and private IPv4 address counts too.
-    [[nodiscard]] bool occur_in(std::string_view text) const;
+    [[nodiscard]] bool would_redact(std::string_view text) const;
     // One line of at most `bytes_max` that the ledger takes, with … in place of each such word.
     [[nodiscard]] std::string public_text(std::string_view text, std::size_t bytes_max) const;
 

@@ -9,7 +9,7 @@
 #include "client/inspect/differences.h"
 #include "client/inspect/hidden_names.h"
 #include "client/seller/storage/fingerprints.h"
-#include "client/support/quota_trial.h"
+#include "client/support/quota_dry_run.h"
 #include "client/support/read_file.h"
 #include "client/support/visible.h"
 #include "client/trade/column_changes.h"
@@ -169,12 +169,12 @@ std::string asset_with_content(const SellingParty& party, Ledger& ledger, const 
     registration = sale.registration;
     registration.set_content(content);
     make_sole_owner(party, registration);
-    Trial trial;
-    if (!trial.add(operation)) {
+    DryRun dry_run;
+    if (!dry_run.add(operation)) {
         return {};
     }
-    // This is advice, so a trial that the node declines must not prevent the sale.
-    const auto answer = api::DryRun::read(ledger.post(kDryRunTarget, trial.request(party.id)));
+    // This is advice, so a dry run that the node declines must not prevent the sale.
+    const auto answer = api::DryRun::read(ledger.post(kDryRunTarget, dry_run.request(party.id)));
     const auto result = answer.value_or(api::DryRun()).receipt().results().front();
     for (const auto& fact : result.facts()) {
         if (fact.name() == "same_content_as") {

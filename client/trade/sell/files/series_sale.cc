@@ -234,13 +234,13 @@ Status read_series(const SellingParty& party, Ledger& ledger, Sale& sale) {
         sale.is_changed = !is_edition;
     }
     if (will_revise_frequency(sale) && !series.is_live && series.authority.empty()) {
-        const boost::json::object trial{
+        const boost::json::object dry_run{
             {"sender", party.id},
             {"operations", boost::json::array({to_json(frequency_revision(sale))})}};
         SANQUAN_TRY_ASSIGN(const auto answer,
-                           api::DryRun::read(ledger.post("/v1/transactions:dry-run", trial)));
+                           api::DryRun::read(ledger.post("/v1/transactions:dry-run", dry_run)));
         const auto code = find_code(answer.receipt().results().front().code());
-        // A trial has no cosigners, so it cannot show what the ledger asks after the co-owners' signatures.
+        // A dry run has no cosigners, so it cannot show what the ledger asks after the co-owners' signatures.
         SANQUAN_TRY_ASSIGN(const auto customers, code == Code::kOwnerSignatureMissing
                                                      ? load_customers(ledger, sale.file.asset)
                                                      : Customers());

@@ -48,7 +48,7 @@ void set_owners_terms(const SellingParty& party, const Sale& sale, wire::GrantRi
         }
     }
     const wire::CallOffer least =
-        terms.calls.has_price() ? terms.calls : sale.least_call_price.value_or(wire::CallOffer());
+        terms.calls.has_price() ? terms.calls : sale.minimum_call_price.value_or(wire::CallOffer());
     if (party.has_rules_4 && least.has_price()) {
         *grant.mutable_call_price_min() = least.price();
         grant.set_per_calls(least.per_calls());

@@ -207,8 +207,8 @@ bool needs_co_owners_again(const Sale& sale) {
     if (!sale.granted || !is_co_owned(sale)) {
         return false;
     }
-    if (is_chosen(sale, sale.options.call_price) && sale.least_call_price &&
-        undercuts(sale.terms.calls, *sale.least_call_price)) {
+    if (is_chosen(sale, sale.options.call_price) && sale.minimum_call_price &&
+        undercuts(sale.terms.calls, *sale.minimum_call_price)) {
         return true;
     }
     if (!sale.listed && is_free_trial(sale) && sale.granted->has_price_min()) {

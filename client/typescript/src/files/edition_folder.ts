@@ -8,7 +8,7 @@ import type { Edition } from "../trade/series.js";
 import { loadOptional, moveFile, replaceFile, withFiles } from "./disk.js";
 
 type Range = [first: number, last: number];
-type Shelf = "" | "replaced" | "stopped";
+type Subfolder = "" | "replaced" | "stopped";
 type State = {
   format: number;
   asset: string;
@@ -21,7 +21,7 @@ type State = {
 };
 
 const STATE_FILE = ".sanquan-editions.json";
-const SHELVES: Shelf[] = ["", "replaced", "stopped"];
+const SUBFOLDERS: Subfolder[] = ["", "replaced", "stopped"];
 const NAME_LENGTH_MAX = 60;
 
 export function namesFolder(path: string): boolean {
@@ -120,7 +120,7 @@ export class EditionFolder {
 
   /** Where the edition is, or otherwise where it is downloaded. */
   fileOf(edition: Edition): string {
-    const places = SHELVES.map((shelf) => join(this.path, shelf, editionFileName(edition)));
+    const places = SUBFOLDERS.map((subfolder) => join(this.path, subfolder, editionFileName(edition)));
     return places.find((place) => existsSync(place)) ?? places[0];
   }
 
@@ -136,15 +136,15 @@ export class EditionFolder {
     const current = Math.max(...held.filter((one) => !isStopped(one)).map(({ number }) => number));
     const stopped = [];
     for (const edition of held) {
-      const shelf = isStopped(edition) ? "stopped" : edition.number === current ? "" : "replaced";
-      if ((await this.move(edition, shelf)) && shelf === "stopped") stopped.push(edition);
+      const subfolder = isStopped(edition) ? "stopped" : edition.number === current ? "" : "replaced";
+      if ((await this.move(edition, subfolder)) && subfolder === "stopped") stopped.push(edition);
     }
     return stopped;
   }
 
-  private move(edition: Edition, shelf: Shelf): Promise<boolean> {
+  private move(edition: Edition, subfolder: Subfolder): Promise<boolean> {
     return withFiles(async () => {
-      const [from, wanted] = [this.fileOf(edition), join(this.path, shelf, editionFileName(edition))];
+      const [from, wanted] = [this.fileOf(edition), join(this.path, subfolder, editionFileName(edition))];
       if (from === wanted || !existsSync(from)) return false;
       let to = wanted;
       for (let copy = 1; existsSync(to); copy++) to = `${wanted}.${copy}`;

@@ -87,16 +87,17 @@ boost::json::object entrusting_json(const ReadView& view, const contracts::Conte
 boost::json::object entrusting_end_json(const ReadView& view, const contracts::BlockContext& block,
                                         const std::string& code,
                                         const contracts::Provision& provision, Lineage& lineage) {
-    const auto is_platforms_use = [&](const contracts::Stake& stake) {
-        return stake.asset == code && !stake.grant.empty() &&
-               contracts::peek_term(view, stake.grant)->holder() == provision.platform;
+    const auto is_platforms_use = [&](const contracts::RoyaltySource& source) {
+        return source.asset == code && !source.grant.empty() &&
+               contracts::peek_term(view, source.grant)->holder() == provision.platform;
     };
     const Lineage::Products made = lineage.products_of(code);
     PaidLicenceTally paid;
     paid.add(view, block, code);
     boost::json::array products;
     for (const std::string& product : made.codes) {
-        if (std::ranges::any_of(contracts::stakes_in(view, product, {}), is_platforms_use)) {
+        if (std::ranges::any_of(contracts::royalty_sources_of(view, product, {}),
+                                is_platforms_use)) {
             products.emplace_back(
                 boost::json::object{{"asset", product},
                                     {"title", to_json(load_entry(view, product).dataset().title())},

@@ -1,4 +1,4 @@
-// The owners' share and least price of a grant, which the ledger stores beside the grant's own record.
+// The owners' share and minimum price of a grant, which the ledger stores beside the grant's own record.
 #pragma once
 
 #include <boost/json/object.hpp>

@@ -228,8 +228,8 @@ json::object product_preview_json(const steps::Question& question,
     shown["first"] = std::move(first);
     shown["dues"] = json::object(preview.way.dues.begin(), preview.way.dues.end());
     shown["steps"] = steps_json(question, preview.way.steps);
-    if (!preview.least_price.currency().empty()) {
-        shown["minimum_price"] = to_json(preview.least_price);
+    if (!preview.minimum_price.currency().empty()) {
+        shown["minimum_price"] = to_json(preview.minimum_price);
     }
     if (preview.way.grant_until_ms != 0) {
         shown["grant_until_ms"] = std::to_string(preview.way.grant_until_ms);

@@ -94,7 +94,7 @@ json::object deposit_json(const ReadView& view, const contracts::Context& now,
     shown["due"] = to_json(contracts::make_money(
         order.price().currency(), is_running ? contracts::months_due(view, now, order) : Amount()));
     if (is_running) {
-        const contracts::DepositFate fate = deposit_fate(view, now, order);
+        const contracts::DepositOutcome fate = deposit_fate(view, now, order);
         add_end("term_ends_ms", deposit_term_end(view, now, order), shown);
         add_end("settle_after_ms", fate.after, shown);
         shown["refund_basis_points"] = fate.refund_basis_points;

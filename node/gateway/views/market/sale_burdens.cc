@@ -80,7 +80,7 @@ std::uint64_t agreement_end_of(const ReadView& view, const wire::GrantRecord& li
 
 // A link is safe from its asset's owners and from its grantor once each has pledged it, now or in an earlier sale.
 bool others_can_revoke(const ReadView& view, const contracts::Context& context,
-                       const std::set<std::string>& sellers, const contracts::Stake& source,
+                       const std::set<std::string>& sellers, const contracts::RoyaltySource& source,
                        const std::vector<contracts::GrantLink>& chain) {
     if (!context.has(contracts::Change::kSaleShowsBurdens)) {
         return true;
@@ -97,7 +97,7 @@ bool others_can_revoke(const ReadView& view, const contracts::Context& context,
 
 // What a buyer that owns none of the sources would owe their owners.
 std::uint64_t share_of_sources(const ReadView& view, const contracts::Context& context,
-                               const std::vector<contracts::Stake>& sources) {
+                               const std::vector<contracts::RoyaltySource>& sources) {
     std::uint64_t total = 0;
     const auto rounded = context.has(contracts::Change::kPromisedSharesPaid)
                              ? contracts::DuesRounded::kUp
@@ -165,11 +165,12 @@ void add_owners_rights(const ReadView& view, const contracts::Context& context,
 
 void add_sources(const ReadView& view, const contracts::Context& context, const std::string& code,
                  boost::json::object& body) {
-    const std::vector<contracts::Stake> sources = contracts::stakes_in(view, code, "");
+    const std::vector<contracts::RoyaltySource> sources =
+        contracts::royalty_sources_of(view, code, "");
     const std::set<std::string> sellers = contracts::willing_sellers(
         view, context, contracts::load_asset(view, code), context.signers);
     boost::json::array list;
-    for (const contracts::Stake& source : sources) {
+    for (const contracts::RoyaltySource& source : sources) {
         const auto chain = contracts::source_chain(view, source.grant);
         boost::json::object item{
             {"asset", source.asset},

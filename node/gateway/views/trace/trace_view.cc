@@ -40,7 +40,7 @@ json::object traced_money(const std::string& currency, deals::Sum sum) {
 }
 
 // The parts of a deal that a trace counts.
-struct TracedStake {
+struct TraceScope {
     std::string asset;
     std::set<std::string> payees = {};
     bool are_owners = false;
@@ -58,10 +58,10 @@ struct TracedSums {
     deals::Sum held = 0;
     deals::Sum returned = 0;
 
-    void add(const TracedStake& stake, const deals::Deal& deal) {
+    void add(const TraceScope& scope, const deals::Deal& deal) {
         // Money returns in two ways: from escrow, where it was promised and never paid, or by a refund.
         for (const deals::Part& part : deal.parts) {
-            if (stake.counts(deal, part)) {
+            if (scope.counts(deal, part)) {
                 promised += part.promised;
                 received += part.received;
                 held += part.held;
@@ -70,7 +70,7 @@ struct TracedSums {
         }
         for (const deals::Step& step : deal.steps) {
             for (const deals::Part& part : step.parts) {
-                if (stake.counts(deal, part)) {
+                if (scope.counts(deal, part)) {
                     returned -= part.promised - part.held +
                                 std::min<deals::Sum>(part.received + part.held, 0);
                 }
@@ -86,17 +86,17 @@ struct TracedSums {
     }
 };
 
-TracedStake traced_stake(const StateSnapshot& state, const std::string& code,
-                         const wire::AssetRecord& asset, const MaybeViewer& viewer) {
-    TracedStake stake{code, {}, sees_asset(state, code, asset, viewer)};
-    if (stake.are_owners && contracts::share_of(asset, viewer->organisation) == 0) {
+TraceScope trace_scope(const StateSnapshot& state, const std::string& code,
+                       const wire::AssetRecord& asset, const MaybeViewer& viewer) {
+    TraceScope scope{code, {}, sees_asset(state, code, asset, viewer)};
+    if (scope.are_owners && contracts::share_of(asset, viewer->organisation) == 0) {
         for (const auto& owner : asset.owners()) {
-            stake.payees.insert(owner.organisation());
+            scope.payees.insert(owner.organisation());
         }
     } else if (viewer) {
-        stake.payees.insert(viewer->organisation);
+        scope.payees.insert(viewer->organisation);
     }
-    return stake;
+    return scope;
 }
 
 void mark_hidden_figures(json::object& deal, bool hides_price, bool hides_income) {
@@ -122,9 +122,9 @@ std::string traced_kind(const ReadView& state, const deals::Deal& deal) {
 }
 
 // Returns all the deals, also those that it leaves off.
-std::vector<deals::Deal> add_traced_deals(const reports::Source& source, const TracedStake& stake,
+std::vector<deals::Deal> add_traced_deals(const reports::Source& source, const TraceScope& scope,
                                           json::object& body) {
-    auto found = deals::find_deals(source, {.asset = stake.asset, .with_products = true});
+    auto found = deals::find_deals(source, {.asset = scope.asset, .with_products = true});
     if (!found) {
         // Owners and holders come from the state, so a pruned node still tells them.
         body["deals_unknown"] = text(found.error().code);
@@ -139,17 +139,17 @@ std::vector<deals::Deal> add_traced_deals(const reports::Source& source, const T
     json::array listed;
     for (const deals::Deal& deal : std::views::reverse(*found)) {
         const bool earns = std::ranges::any_of(
-            deal.parts, [&](const deals::Part& part) { return stake.counts(deal, part); });
+            deal.parts, [&](const deals::Part& part) { return scope.counts(deal, part); });
         // Every reader sees its own parts, but an office may not see those of the owners.
         const bool hides_income =
-            !earns && deal.hides_parts && !stake.payees.contains(source.reader.organisation);
+            !earns && deal.hides_parts && !scope.payees.contains(source.reader.organisation);
         if (hides_income) {
             body["totals_hidden"] = true;
         }
         TracedSums own;
         if (earns && !deal.currency.empty()) {
-            own.add(stake, deal);
-            totals[deal.currency].add(stake, deal);
+            own.add(scope, deal);
+            totals[deal.currency].add(scope, deal);
         }
         if (listed.size() == kTracedDealsMax) {
             continue;
@@ -201,15 +201,15 @@ Result<Answer> trace_answer(const LedgerService& ledger, const HistoryIndex& all
     for (const auto& input : contracts::sources_of_asset(*state.view, code)) {
         sources.insert(input.asset());
     }
-    const TracedStake stake = traced_stake(state, code, asset, viewer);
+    const TraceScope scope = trace_scope(state, code, asset, viewer);
     json::object body{{"asset", holders.asset_json(code)},
                       {"sources", json::array(sources.begin(), sources.end())},
                       {"products", json::array()},
                       {"products_left_off", made.left_off},
-                      {"payees", json::array(stake.payees.begin(), stake.payees.end())},
+                      {"payees", json::array(scope.payees.begin(), scope.payees.end())},
                       {"deals", json::array()},
                       {"totals", json::array()},
-                      {"deals_hidden", !stake.are_owners},
+                      {"deals_hidden", !scope.are_owners},
                       {"deals_left_off", false}};
     for (const std::string& product : made.codes) {
         body["products"].as_array().emplace_back(holders.asset_json(product));
@@ -227,7 +227,7 @@ Result<Answer> trace_answer(const LedgerService& ledger, const HistoryIndex& all
         const contracts::Context now = contracts::question_context(block);
         const reports::Source source{
             *state.view, scan, now, rows, Height{1}, make_reader(state, *viewer), &own};
-        found = add_traced_deals(source, stake, body);
+        found = add_traced_deals(source, scope, body);
         holders.add_deletions(source, subjects, body);
         work += rows.work();
     }

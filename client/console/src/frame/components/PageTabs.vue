@@ -4,7 +4,7 @@ defineProps<{ label: string; current: string; tabs: { id: string; title: string;
 </script>
 
 <template>
-  <nav v-if="tabs.length > 1" class="desk-tabs no-print" :aria-label="label">
+  <nav v-if="tabs.length > 1" class="ui-tabs no-print" :aria-label="label">
     <a v-for="tab in tabs" :key="tab.id" :href="tab.href" :aria-current="tab.id === current ? 'page' : undefined">{{
       tab.title
     }}</a>

@@ -11,7 +11,7 @@ export interface ShownSequel {
   naming(subject: string): Operation[];
 }
 
-/** `expected` is the id that a trial of the `first` transaction created. */
+/** `expected` is the id that a dry run of the `first` transaction created. */
 export async function showSequel(
   client: Client,
   first: Transaction,

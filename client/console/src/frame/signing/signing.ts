@@ -24,7 +24,7 @@ export class Signing {
   readonly meaning = shallowRef<Meaning>();
   readonly sequel = shallowRef<ShownSequel>();
   readonly progress = ref({ done: 0, of: 0 });
-  /** The trial of independent operations, of which only some would pass. */
+  /** The dry run of independent operations, of which only some would pass. */
   readonly partial = shallowRef<Receipt>();
   readonly refusal = shallowRef<{ receipt: Receipt; recorded: boolean }>();
   private readonly parties = shallowRef<({ id: string } & Registration)[]>([]);
@@ -63,10 +63,10 @@ export class Signing {
     });
     await this.show(built, read);
     if (!this.signer.value || this.missing.value.length) return;
-    const trial = await client.as(as, this.signer.value).dryRun(built);
-    const receipt = trial.receipt as Receipt;
+    const dryRun = await client.as(as, this.signer.value).dryRun(built);
+    const receipt = dryRun.receipt as Receipt;
     if (!takesEffect(receipt)) this.refusal.value = { receipt, recorded: false };
-    else if (!trial.accepted) this.partial.value = receipt;
+    else if (!dryRun.accepted) this.partial.value = receipt;
     else if (this.request.sequel)
       this.sequel.value = await showSequel(client, built, this.request.sequel, receipt.results[0].subject ?? '', read);
   }

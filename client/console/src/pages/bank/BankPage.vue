@@ -73,7 +73,7 @@ const titleOf = (id: string) =>
     </div>
     <SignInPrompt v-if="!me" />
     <LoadState v-else :of="heads">
-      <p v-if="!currency" class="card desk-empty">
+      <p v-if="!currency" class="card ui-empty">
         {{
           t(
             '尚未开立存管账户，入金和出金由银行手工记账。',

@@ -34,7 +34,7 @@ function actionsOf({ entry: { line, meaning }, open, credit }: Booked) {
   <section class="card stack">
     <h2>{{ t('已记账的流水', 'Booked lines') }}</h2>
     <div class="page-head">
-      <label class="row">{{ t('起始日', 'From') }} <input v-model.lazy="from" class="desk-input" type="date" /></label>
+      <label class="row">{{ t('起始日', 'From') }} <input v-model.lazy="from" class="ui-input" type="date" /></label>
       <ActionButtons v-if="may('decide')" :actions="[correctByHand(currency)]" />
     </div>
     <PagedList :of="lines" :empty="t('该日起没有流水。', 'There is no line from this day on.')">

@@ -16,6 +16,6 @@ const custody = useLoad(() => loadCustody({ currency }));
   <BookedLines v-if="lastDay !== undefined" :currency="currency" :last-day="lastDay" />
   <LoadState :of="custody">
     <CorrectionList v-if="custody.data?.corrections.length" :corrections="custody.data.corrections" />
-    <p v-else class="card desk-empty">{{ t('尚无入账更正。', 'No credit has been corrected.') }}</p>
+    <p v-else class="card ui-empty">{{ t('尚无入账更正。', 'No credit has been corrected.') }}</p>
   </LoadState>
 </template>

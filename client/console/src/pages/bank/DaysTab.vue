@@ -62,7 +62,7 @@ async function sign() {
           }}</ElButton>
           <label class="row muted">
             {{ t('默认为最近导入的一日，或指定：', 'The last imported day, or:') }}
-            <input v-model="day" class="desk-input" type="date" />
+            <input v-model="day" class="ui-input" type="date" />
           </label>
         </div>
         <JobState :busy="busy" :failure="failure" />

@@ -30,7 +30,7 @@ const lines = useLoad(async () => {
       <h2>{{ t('已解任银行的挂账流水', 'Lines that wait at a dismissed bank') }}</h2>
       <div v-for="line in lines.data" :key="`${line.bank}/${line.number}`" class="account-line">
         <p><PartyName :id="line.bank" /> · {{ t(`第 ${line.number} 笔`, `Line ${line.number}`) }}</p>
-        <strong class="desk-price">{{ money(line.amount, currency) }}</strong>
+        <strong class="ui-price">{{ money(line.amount, currency) }}</strong>
         <ActionButtons :actions="[assignLine(currency, line, line.bank)]" />
       </div>
     </section>

@@ -48,7 +48,7 @@ async function make() {
   <section class="card stack">
     <h2>{{ t('批量付款文件', 'File for the batch transfer') }}</h2>
     <div class="row">
-      <select v-model="format" class="desk-input" :aria-label="t('文件格式', 'Format')" translate="no">
+      <select v-model="format" class="ui-input" :aria-label="t('文件格式', 'Format')" translate="no">
         <option value="utf-8">CSV (UTF-8)</option>
         <option value="gb18030">CSV (GB18030)</option>
         <option value="xlsx">Excel</option>
@@ -98,7 +98,7 @@ async function make() {
           )
         }}
       </p>
-      <div class="desk-actions">
+      <div class="ui-actions">
         <ElButton v-for="file in openFiles" :key="file" :disabled="busy" @click="attempt(() => save(file, true))">{{
           t(`保存第 ${file} 号文件的副本`, `Save a copy of file ${file}`)
         }}</ElButton>

@@ -33,6 +33,6 @@ const openFiles = computed(() => [
       :payouts="payouts"
       :correct="isBank && may('decide') ? correctFailure : undefined"
     />
-    <p v-else class="card desk-empty">{{ t('尚无出金申请。', 'Nobody has asked for a payout yet.') }}</p>
+    <p v-else class="card ui-empty">{{ t('尚无出金申请。', 'Nobody has asked for a payout yet.') }}</p>
   </LoadState>
 </template>

@@ -22,7 +22,7 @@ const questions = computed<
   <details>
     <summary>{{ t('读取选项', 'Options for reading') }}</summary>
     <slot />
-    <form class="desk-form" @submit.prevent="$emit('apply')">
+    <form class="ui-form" @submit.prevent="$emit('apply')">
       <label v-for="{ name, label, example, choices } in questions" :key="name">
         {{ label }} <span class="code muted">--{{ name }}</span>
         <select v-if="choices" v-model="options[name]" class="input">

@@ -21,7 +21,7 @@ const actionsOf = (line: Line) => [
       <ItemList v-slot="{ item }" :items="waiting.data?.lines ?? []" :empty="t('没有待处理的流水。', 'No line waits.')">
         <div>
           <h2 v-if="item.name" translate="no">{{ visible(item.name) }}</h2>
-          <p class="desk-facts">
+          <p class="ui-facts">
             <span>{{ t(`第 ${item.number} 笔`, `Line ${item.number}`) }}</span>
             <span>{{ item.day }}</span>
             <span v-if="item.account" class="code">{{ visible(item.account) }}</span>
@@ -30,7 +30,7 @@ const actionsOf = (line: Line) => [
           <p>{{ item.why }}</p>
           <p v-if="item.suggested">{{ t('可能属于：', 'It may belong to ') }}<PartyName :id="item.suggested" /></p>
         </div>
-        <strong class="desk-price">{{ money(item.amount, currency) }}</strong>
+        <strong class="ui-price">{{ money(item.amount, currency) }}</strong>
         <ActionButtons :key="item.number" :actions="actionsOf(item)" />
       </ItemList>
     </div>

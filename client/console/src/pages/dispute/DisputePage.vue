@@ -73,10 +73,10 @@ const beats = computed((): CaseBeat[] =>
           <section class="card">
             <h2>{{ t('经过与后续', 'The story so far, and what comes next') }}</h2>
             <StoryLine v-slot="{ beat }" :beats="beats">
-              <p v-if="beat.members" class="desk-facts">
+              <p v-if="beat.members" class="ui-facts">
                 {{ t('成员', 'Members') }} <PartyName v-for="member in beat.members" :id="member" :key="member" />
               </p>
-              <details v-if="beat.evidence" class="desk-hint">
+              <details v-if="beat.evidence" class="ui-hint">
                 <summary>{{ t('证明材料的指纹', 'Fingerprint of the evidence') }}</summary>
                 <span class="code">{{ beat.evidence }}</span>
               </details>
@@ -98,7 +98,7 @@ const beats = computed((): CaseBeat[] =>
               <dt>{{ t('数据', 'Data') }}</dt>
               <dd><AssetName :code="found.order.asset" /></dd>
             </dl>
-            <p class="desk-actions links no-print">
+            <p class="ui-actions links no-print">
               <a :href="link('order', id)">{{ t('查看订单', 'Open the order') }}</a>
               <a v-if="found.order.listing" :href="link('product', found.order.listing)">{{
                 t('查看挂牌条款', 'What was offered')

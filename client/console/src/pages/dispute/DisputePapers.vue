@@ -52,7 +52,7 @@ const send = (files: File[]) =>
     <h2>{{ t('证据与数据文件', 'Evidence and data') }}</h2>
     <LoadState :of="papers">
       <div v-for="paper in papers.data" :key="paper.sender + paper.name">
-        <p class="desk-label">{{ captionOf(paper) }}</p>
+        <p class="ui-label">{{ captionOf(paper) }}</p>
         <PaperItem :paper="paper" />
       </div>
       <template v-if="isOpen">

@@ -12,7 +12,7 @@ defineProps<{ errand: Errand }>();
       <a :href="errand.address" translate="no">{{ errandTitle(errand) }}</a>
     </h2>
     <p>{{ errandWords(errand.kind).sentence }}</p>
-    <p class="desk-facts">
+    <p class="ui-facts">
       <span class="badge" :class="{ warn: errand.kind === 'new_key' }">{{ errandWords(errand.kind).name }}</span>
       <span v-if="errand.receivedMs">{{ t('送达', 'Arrived') }} {{ dateTime(errand.receivedMs) }}</span>
     </p>

@@ -35,14 +35,14 @@ const [late, order] = [field('late'), field('order')];
 <template>
   <form
     v-if="searches"
-    class="desk-filters no-print"
+    class="ui-filters no-print"
     role="search"
     :aria-label="t('待办', 'Tasks')"
     @submit.prevent="change({ q: typed.trim(), kind: '' })"
   >
     <input
       v-model="typed"
-      class="desk-input words"
+      class="ui-input words"
       type="search"
       maxlength="100"
       :aria-label="t('搜索待办', 'Search the tasks')"
@@ -51,7 +51,7 @@ const [late, order] = [field('late'), field('order')];
     />
     <button class="button" type="submit">{{ t('查找', 'Find') }}</button>
     <SectorChoice :sector="filter.sector" @choose="change({ sector: $event })" />
-    <select v-model="order" class="desk-input" :aria-label="t('排序', 'Order')">
+    <select v-model="order" class="ui-input" :aria-label="t('排序', 'Order')">
       <option value="asc">{{ t('先到期的在前', 'Due first') }}</option>
       <option value="desc">{{ t('后到期的在前', 'Due last') }}</option>
     </select>
@@ -74,7 +74,7 @@ const [late, order] = [field('late'), field('order')];
 </template>
 
 <style scoped>
-.desk-filters {
+.ui-filters {
   gap: 8px;
   margin-bottom: 0;
 }

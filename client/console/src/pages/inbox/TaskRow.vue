@@ -57,7 +57,7 @@ const linkLabel = computed(() => {
     <p v-if="task.kind === 'referral'" translate="no">{{ visible(task.about ?? '') }}</p>
     <ApplicationFacts v-if="background.data?.application" :application="background.data.application" hides-status />
     <dl v-if="background.data?.way?.provision" class="facts"><ProvisionFacts :of="background.data.way.provision" /></dl>
-    <p class="desk-facts">
+    <p class="ui-facts">
       <span class="badge">{{ kindName(task) }}</span>
       <span v-if="taskDetail(task)">{{ taskDetail(task) }}</span>
       <PartyName v-if="question.data" :id="question.data.statement.signer" />
@@ -77,7 +77,7 @@ const linkLabel = computed(() => {
     </details>
   </div>
   <div class="doing">
-    <strong v-if="task.amount" class="desk-price">{{ money(task.amount, task.currency) }}</strong>
+    <strong v-if="task.amount" class="ui-price">{{ money(task.amount, task.currency) }}</strong>
     <ActionButtons v-if="background.data || background.error" :actions="taskActions(task, background.data)">
       <a v-if="taskLink(task) && !isDispute(task)" :href="taskLink(task, background.data)">{{ linkLabel }}</a>
       <a v-if="task.kind === 'approve'" :href="link('product', task.asset, { tab: 'record' })">{{

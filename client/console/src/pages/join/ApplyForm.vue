@@ -100,14 +100,14 @@ async function submit() {
   <div class="split">
     <form ref="form" class="card stack" novalidate @submit.prevent="submit">
       <h2>{{ t('机构信息', 'Your organisation') }}</h2>
-      <div v-if="purpose === 'new_key'" class="desk-form">
+      <div v-if="purpose === 'new_key'" class="ui-form">
         <div class="wide">
-          <label class="desk-label" for="registered">{{ t('机构名称或信用代码', 'Name or credit code') }}</label>
+          <label class="ui-label" for="registered">{{ t('机构名称或信用代码', 'Name or credit code') }}</label>
           <PartyInput id="registered" v-model="answers.registered" />
-          <p v-if="mistakes.registered" class="desk-mistake" role="alert">{{ mistakes.registered }}</p>
+          <p v-if="mistakes.registered" class="ui-mistake" role="alert">{{ mistakes.registered }}</p>
         </div>
       </div>
-      <div v-else class="desk-form">
+      <div v-else class="ui-form">
         <LabelledInput
           v-model="answers.zh"
           :label="t('中文名称', 'Chinese name')"
@@ -152,7 +152,7 @@ async function submit() {
           )
         }}
       </p>
-      <div class="desk-form">
+      <div class="ui-form">
         <LabelledInput
           v-model="answers.passphrase"
           type="password"

@@ -35,7 +35,7 @@ if (kept) void choose(kept);
       )
     }}</template>
   </p>
-  <div class="desk-form">
+  <div class="ui-form">
     <LabelledInput
       v-model.trim="papers.name"
       :label="t('联系人', 'Contact person')"
@@ -62,5 +62,5 @@ if (kept) void choose(kept);
     <span v-if="papers.licence" translate="no">{{ papers.licence.name }}</span>
     <template v-else>{{ t('扫描件或照片：PDF、PNG 或 JPEG', 'A scan or a photo: PDF, PNG or JPEG') }}</template>
   </FileDrop>
-  <p v-if="failure || mistakes?.licence" class="desk-mistake" role="alert">{{ failure || mistakes?.licence }}</p>
+  <p v-if="failure || mistakes?.licence" class="ui-mistake" role="alert">{{ failure || mistakes?.licence }}</p>
 </template>

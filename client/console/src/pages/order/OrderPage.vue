@@ -131,7 +131,7 @@ const actions = computed(() => (view.value ? orderActions(view.value, verdicts(v
         <span v-if="sellsOwnership(view)" class="badge">{{ t('所有权', 'Ownership') }}</span>
         <span v-if="view.sealed" class="badge">{{ t('密封交付', 'Sealed') }}</span>
       </div>
-      <p class="desk-facts">
+      <p class="ui-facts">
         <span v-if="!isBuyer">{{ t('买方', 'Buyer') }} <PartyName :id="view.order.buyer" /></span>
         <span v-if="view.order.seller !== me?.id">{{ t('卖方', 'Seller') }} <PartyName :id="view.order.seller" /></span>
         <span>{{ t('下单于', 'Ordered') }} {{ dateTime(view.order.placed_ms) }}</span>

@@ -17,7 +17,7 @@ import RequirementList from './RequirementList.vue';
   <div v-else>
     <h1>{{ t('政策目标与规则', 'Policy targets and rules') }}</h1>
     <PolicyTargets v-if="me" />
-    <nav class="desk-tabs no-print" :aria-label="t('规则类别', 'Kinds of rule')">
+    <nav class="ui-tabs no-print" :aria-label="t('规则类别', 'Kinds of rule')">
       <a :href="link('policy')" :aria-current="route.query.tab ? undefined : 'page'">{{ t('表单', 'Forms') }}</a>
       <a :href="link('policy', '', { tab: 'requirements' })" :aria-current="route.query.tab ? 'page' : undefined">{{
         t('要求', 'Requirements')

@@ -41,7 +41,7 @@ const title = () => t('各行业可获取的数据', 'Obtainable data by sector'
   <section v-if="overdue.length" class="card">
     <h2>{{ t('逾期未答复的申请', 'Overdue applications') }}</h2>
     <SomeOf v-slot="{ shown }" :items="overdue">
-      <p v-for="row in shown" :key="row.statement" class="desk-facts">
+      <p v-for="row in shown" :key="row.statement" class="ui-facts">
         <AssetName :code="row.asset" />
         <span>{{ t('提供方：', 'Provider: ') }}<PartyName :id="row.provider" /></span>
         <span>{{ t('申请方：', 'Applicant: ') }}<PartyName :id="row.applicant" /></span>

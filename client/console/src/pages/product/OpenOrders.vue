@@ -14,7 +14,7 @@ const orders = useLoad(async () => (await loadOrders(asset)).filter(awaitsStep))
     <section v-if="orders.data?.length" class="card">
       <h2>{{ t('进行中的订单', 'Open orders') }}</h2>
       <SomeOf v-slot="{ shown }" :items="orders.data">
-        <p v-for="view in shown" :key="view.order.id" class="desk-facts">
+        <p v-for="view in shown" :key="view.order.id" class="ui-facts">
           <a :href="link('order', view.order.id)">{{ dateTime(view.order.placed_ms) }}</a>
           <PartyName :id="view.order.buyer" />
           <OrderBadge :view="view" />

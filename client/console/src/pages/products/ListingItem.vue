@@ -19,7 +19,7 @@ defineProps<{ listing: Listing }>();
       }}</span>
       <span v-if="listing.terms.exclusive" class="badge warn">{{ t('独占', 'Exclusive') }}</span>
     </h2>
-    <p class="desk-facts">
+    <p class="ui-facts">
       <span>{{ t('卖方', 'Seller') }} <PartyName :id="listing.seller" /></span>
       <span>{{ sectorName(listing.sector) }}</span>
       <span>{{ t('使用期', 'Licence for') }} {{ duration(Number(listing.terms.licence_term_ms)) }}</span>
@@ -28,7 +28,7 @@ defineProps<{ listing: Listing }>();
     <p v-if="listing.blocked_by">{{ explain(listing.blocked_by) }}</p>
     <StopList :stops="listing.stops" />
   </div>
-  <strong class="desk-price" :class="{ muted: isStopped(listing) }">{{ priceText(listing.terms.price) }}</strong>
+  <strong class="ui-price" :class="{ muted: isStopped(listing) }">{{ priceText(listing.terms.price) }}</strong>
   <ActionButtons :actions="listingActions(listing)">
     <a :href="link('product', listing.id, { earlier: listing.status === 'DELISTED' ? 1 : undefined })">{{
       t('详情', 'Details')

@@ -14,7 +14,7 @@ const own = computed(() => listings.data?.filter(({ seller, terms }) => [seller,
 <template>
   <NegotiationList side="seller" />
   <LoadState :of="listings">
-    <h2 class="desk-heading">{{ t('挂牌', 'Listings') }}</h2>
+    <h2 class="ui-heading">{{ t('挂牌', 'Listings') }}</h2>
     <ItemList
       v-slot="{ item }"
       :items="own ?? []"

@@ -43,8 +43,8 @@ const shown = computed(() =>
     />
   </LoadState>
   <LoadState :of="products">
-    <label v-if="(products.data?.codes.length ?? 0) > UNFILTERED_MAX" class="desk-filters">
-      {{ t('名称或编码', 'Title or code') }} <input v-model.trim="filter" class="desk-input" />
+    <label v-if="(products.data?.codes.length ?? 0) > UNFILTERED_MAX" class="ui-filters">
+      {{ t('名称或编码', 'Title or code') }} <input v-model.trim="filter" class="ui-input" />
     </label>
     <ItemList
       v-slot="{ item }"

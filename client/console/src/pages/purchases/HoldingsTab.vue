@@ -32,11 +32,11 @@ const renewal = ({ asset, renews, running, blocked_by }: api.Holding) =>
 
 <template>
   <LoadState v-if="open.error || open.data?.length" :of="open">
-    <h2 class="desk-heading">{{ t('办理中', 'Under way') }}</h2>
+    <h2 class="ui-heading">{{ t('办理中', 'Under way') }}</h2>
     <ItemList v-slot="{ item }" :items="open.data ?? []" empty=""
       ><OrderItem :key="item.order.id" :listed="item"
     /></ItemList>
-    <h2 v-if="holdings.data?.length" class="desk-heading">{{ t('已取得许可', 'Licensed') }}</h2>
+    <h2 v-if="holdings.data?.length" class="ui-heading">{{ t('已取得许可', 'Licensed') }}</h2>
   </LoadState>
   <LoadState :of="holdings">
     <ItemList
@@ -55,7 +55,7 @@ const renewal = ({ asset, renews, running, blocked_by }: api.Holding) =>
           <span v-else class="badge warn">{{ t('已终止', 'Ended') }}</span>
         </h2>
         <p v-if="item.blocked_by">{{ barText(item.blocked_by) }}</p>
-        <p class="desk-facts">
+        <p class="ui-facts">
           <bdi v-if="planOf(item)?.name" translate="no">{{ planName(planOf(item)) }}</bdi>
           <span v-if="!item.blocked_by">{{ t('期限至', 'Until') }} {{ date(item.until_ms) }}</span>
           <span v-if="item.uses_left">{{ t('剩余次数：', 'Uses left: ') + count(item.uses_left) }}</span>

@@ -46,9 +46,9 @@ const groups = computed(() => {
 
 <template>
   <LoadState :of="licences">
-    <p v-if="!groups.length" class="card desk-empty">{{ t('暂无授权。', 'There are no licences yet.') }}</p>
+    <p v-if="!groups.length" class="card ui-empty">{{ t('暂无授权。', 'There are no licences yet.') }}</p>
     <section v-for="group in groups" :key="group.title" :aria-label="group.title">
-      <h2 class="desk-heading">{{ group.title }}</h2>
+      <h2 class="ui-heading">{{ group.title }}</h2>
       <ItemList v-slot="{ item }" :items="group.grants" empty="">
         <div>
           <h2>
@@ -58,7 +58,7 @@ const groups = computed(() => {
             <span v-else-if="item.state === 'OK'" class="badge good">{{ t('有效', 'In force') }}</span>
             <span v-else class="badge bad">{{ t('当前无效', 'Not in force') }}</span>
           </h2>
-          <p class="desk-facts">
+          <p class="ui-facts">
             <span>{{ t('授权方', 'From') }} <PartyName :id="item.grant.grantor" /></span>
             <span>{{ t('被授权方', 'To') }} <PartyName :id="item.grant.holder" /></span>
             <span v-if="item.waits">{{ t('停用期间不计时', 'The time stands still during the stop') }}</span>

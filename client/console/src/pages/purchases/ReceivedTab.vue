@@ -29,7 +29,7 @@ const received = useLoad(() =>
       </div>
     </ItemList>
   </LoadState>
-  <h2 class="desk-heading">{{ t('贵方的申请', 'Your applications') }}</h2>
+  <h2 class="ui-heading">{{ t('贵方的申请', 'Your applications') }}</h2>
   <ApplicationList side="applicant" />
   <p>
     <a :href="link('shop', '', { way: 'application' })">{{ t('查找可申请的数据', 'Find data to apply for') }}</a>

@@ -19,7 +19,7 @@ defineProps<{ dataset: Provision }>();
     <p class="muted description" translate="no">{{ text(dataset.description) }}</p>
     <p class="seller" translate="no">{{ text(dataset.provider_name) }}</p>
     <div class="page-head foot">
-      <strong class="desk-price">{{ t('免费', 'Free') }}</strong>
+      <strong class="ui-price">{{ t('免费', 'Free') }}</strong>
       <span class="muted plans">{{ date(dataset.modified_ms) }}</span>
     </div>
   </li>

@@ -39,7 +39,7 @@ const list = useLoad(async () =>
         <h2>
           <a :href="link('tender', item.id)" translate="no">{{ text(item.terms.title) }}</a>
         </h2>
-        <p class="desk-facts">
+        <p class="ui-facts">
           <span class="badge" :class="{ good: item.stage === 'bidding' }">{{ stageText(item) }}</span>
           <span>{{ franchiseText(item) }}</span>
           <span v-if="item.winner">{{ t('中标方：', 'Winner: ') }}<PartyName :id="item.winner" /></span>

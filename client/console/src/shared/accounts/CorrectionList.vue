@@ -31,7 +31,7 @@ const mayAppeal = ({ member, status, appeal_before }: Correction) =>
           }}<PartyName :id="one.office" />
         </p>
       </div>
-      <strong class="desk-price">{{ money(one.taken, one.currency) }}</strong>
+      <strong class="ui-price">{{ money(one.taken, one.currency) }}</strong>
       <ActionButtons v-if="mayAppeal(one)" :actions="[appealStop(one.stop)]">
         <span class="muted">{{ t('申诉截止', 'Possible until') }} {{ dateTime(one.appeal_before) }}</span>
       </ActionButtons>

@@ -33,7 +33,7 @@ const names = ({ missing }: Deal) => missing.map((id) => partyName(id)).join(t('
           {{ dateTime(deal.draft.expires_ms) }}
         </p>
       </div>
-      <strong class="desk-price">{{
+      <strong class="ui-price">{{
         money(deal.sale?.price ?? (deal.redeem_money ?? deal.correct_credit)?.money)
       }}</strong>
       <ActionButtons :actions="dealActions(deal)" />

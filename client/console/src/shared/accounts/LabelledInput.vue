@@ -16,12 +16,12 @@ const described = computed(() => ({ id, 'aria-invalid': Boolean(mistake), 'aria-
 
 <template>
   <div>
-    <label class="desk-label" :for="id">{{ label }}</label>
+    <label class="ui-label" :for="id">{{ label }}</label>
     <select v-if="choices" v-model="answer" class="input" v-bind="described">
       <option v-for="choice in choices" :key="choice.value" :value="choice.value">{{ choice.label }}</option>
     </select>
     <input v-else v-model="answer" class="input" v-bind="{ ...$attrs, ...described }" />
-    <p :id="`${id}-hint`" :class="mistake ? 'desk-mistake' : 'desk-hint'" :role="mistake ? 'alert' : undefined">
+    <p :id="`${id}-hint`" :class="mistake ? 'ui-mistake' : 'ui-hint'" :role="mistake ? 'alert' : undefined">
       {{ mistake || hint }}
     </p>
   </div>

@@ -51,19 +51,19 @@ function actionsOf(one: Payout) {
             <span class="badge" :class="TONES[one.status]">{{ stateName(one) }}</span>
             <span v-if="isOverdue(one)" class="badge bad">{{ t('已逾期', 'Overdue') }}</span>
           </div>
-          <p class="desk-facts">
+          <p class="ui-facts">
             <span>{{ dateTime(one.requested) }}</span>
             <span class="code">{{ one.payout }}</span>
             <span v-if="Number(one.file) && one.member !== myId()">{{
               t(`第 ${one.file} 号文件`, `File ${one.file}`)
             }}</span>
           </p>
-          <p v-if="isOwnRequest(one) && stalled.data?.includes(one.currency)" class="desk-mistake">
+          <p v-if="isOwnRequest(one) && stalled.data?.includes(one.currency)" class="ui-mistake">
             {{ lackingAccountText() }}
           </p>
           <p v-if="one.reason" translate="no">{{ visible(one.reason) }}</p>
         </div>
-        <strong class="desk-price">{{ money(one.amount, one.currency) }}</strong>
+        <strong class="ui-price">{{ money(one.amount, one.currency) }}</strong>
         <ActionButtons :actions="actionsOf(one)" />
       </div>
     </SomeOf>

@@ -51,7 +51,7 @@ const actions = computed(() => {
       </p>
       <blockquote v-if="reason" translate="no">{{ visible(reason) }}</blockquote>
     </div>
-    <strong v-if="amountIn(request)" class="desk-price">{{ money(amountIn(request)) }}</strong>
+    <strong v-if="amountIn(request)" class="ui-price">{{ money(amountIn(request)) }}</strong>
     <ActionButtons :actions="actions" />
   </div>
 </template>

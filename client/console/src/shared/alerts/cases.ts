@@ -1,4 +1,4 @@
-// Alerts as cases: what /v1/alert-cases answers, in words (docs/reference/journal.md).
+// Alerts as cases: what /v1/alert-cases answers, in words (docs/reference/cases.md).
 import { get, percent, type Query, t } from '../../frame';
 import { rowsOf, type Sheet } from '../records/tables';
 

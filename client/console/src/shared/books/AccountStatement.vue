@@ -62,7 +62,7 @@ function licenceText(line: Line): string {
             <td>
               <a v-if="keyOf(line)" :href="recordLink(keyOf(line)!)">{{ entryName(line) }}</a>
               <template v-else>{{ entryName(line) }}</template>
-              <div v-if="!isBalance(line)" class="desk-facts">
+              <div v-if="!isBalance(line)" class="ui-facts">
                 <span>{{ dateTime(line.time) }}</span>
                 <PartyName :id="line.counterparty" />
                 <AssetName :code="line.asset" />
@@ -90,7 +90,7 @@ function licenceText(line: Line): string {
       </table>
     </div>
   </PagedList>
-  <p class="desk-hint">
+  <p class="ui-hint">
     {{
       t(
         '托管中的款项不计入余额。调用费按产品和日期汇总。',

@@ -36,7 +36,7 @@ function state({ effective_status, until_ms, claim_until_ms, closed_ms }: Meter)
       <p v-if="!meters.length" class="muted">{{ t('近期没有调用。', 'There are no recent calls.') }}</p>
       <article v-for="meter in meters" :key="meter.id" class="stack">
         <div class="page-head">
-          <p class="desk-facts">
+          <p class="ui-facts">
             <a v-if="!order" :href="link('order', meter.order)" translate="no">{{ assetTitle(meter.asset) }}</a>
             <PartyName :id="meter.buyer === myId() ? meter.seller : meter.buyer" />
             <span class="badge" :class="{ good: meter.effective_status === 'OPEN' }">{{ state(meter) }}</span>
@@ -68,7 +68,7 @@ article + article {
   padding-top: 14px;
   border-top: 1px solid var(--line);
 }
-.desk-facts {
+.ui-facts {
   align-items: center;
   margin: 0;
 }

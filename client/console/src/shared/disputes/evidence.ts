@@ -57,7 +57,7 @@ export function withEvidence(order: string, form: Form, { withData = false } = {
       '例如截图或比对结果。账本只记录其指纹。',
       'A screenshot or a comparison, for example. The ledger keeps only its fingerprint.',
     ),
-    view: () => h('p', { class: 'desk-hint' }, readersText(`order/${order}`, keeper.value)),
+    view: () => h('p', { class: 'ui-hint' }, readersText(`order/${order}`, keeper.value)),
   });
   const data = attaching(DISPUTED, {
     name: DISPUTED,

@@ -36,7 +36,7 @@ function keepEvidence() {
     <template v-else>
       <DifferenceNotice :arrival="arrival" />
       <template v-if="arrival?.wrong">
-        <span class="desk-mistake" role="alert">{{
+        <span class="ui-mistake" role="alert">{{
           t(
             '收到的文件与该版的指纹不符，未予保存。',
             'The file differs from this edition’s fingerprint, so it was not saved.',
@@ -44,7 +44,7 @@ function keepEvidence() {
         }}</span>
         <button class="button" @click="keepEvidence">{{ t('保存为证据', 'Keep it as evidence') }}</button>
       </template>
-      <span v-else-if="arrival?.failure" class="desk-mistake" role="alert">{{ arrival.failure }}</span>
+      <span v-else-if="arrival?.failure" class="ui-mistake" role="alert">{{ arrival.failure }}</span>
       <span v-else-if="wasSaved" class="badge good" role="status">{{
         t('已保存，指纹一致', 'Saved and checked')
       }}</span>

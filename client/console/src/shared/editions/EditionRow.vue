@@ -44,7 +44,7 @@ const obstacle = computed(() => {
         <bdi v-if="edition.date" translate="no">{{ visible(edition.date.replace('T', ' ')) }}</bdi>
         <span v-for="{ label, tone } in badges" :key="label" class="badge" :class="tone">{{ label }}</span>
       </div>
-      <p class="desk-facts">
+      <p class="ui-facts">
         <bdi v-if="edition.name" translate="no">{{ visible(edition.name) }}</bdi>
         <span v-if="Number(edition.size)">{{ sizeText(Number(edition.size)) }}</span>
         <span v-if="Number(edition.published_ms)"

@@ -40,6 +40,6 @@ const what = () => (edition ? editionText(edition) : t('该文件', 'the file'))
       @file="attempt(() => store($event))"
     />
     <a v-else :href="link('product', asset, { tab: 'sale' })">{{ t('交付与样例', 'Delivery and sample') }}</a>
-    <p v-if="failure" class="desk-mistake" role="alert">{{ failure }}</p>
+    <p v-if="failure" class="ui-mistake" role="alert">{{ failure }}</p>
   </NoticeBar>
 </template>

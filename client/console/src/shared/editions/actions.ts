@@ -56,8 +56,8 @@ const revision = (asset: string, updates?: string): wire.Operation => ({
  * owners it cannot show that, and the authority is always asked.
  */
 async function revisionSigners({ asset, owners }: Series): Promise<string[]> {
-  const trial = { sender: myId(), operations: [revision(asset, frequencyField().initial)] };
-  const { receipt } = await post<api.DryRun>('/v1/transactions:dry-run', trial);
+  const dryRun = { sender: myId(), operations: [revision(asset, frequencyField().initial)] };
+  const { receipt } = await post<api.DryRun>('/v1/transactions:dry-run', dryRun);
   if (!['SIGNATURE_REQUIRED', 'OWNER_SIGNATURE_MISSING'].includes(receipt.results[0]?.code)) return owners;
   const { lead } = await loadRecord<api.SectorRecord>(`sector/${asset.slice(6, 9)}`);
   return [...owners, lead || officesWith('INFORMATISATION_AUTHORITY')[0]];

@@ -5,7 +5,7 @@ import { action, primary, type Field, type Form } from '../forms/form';
 import { editionsPath } from '../records/editions';
 import { myId } from '../records/records';
 import { findKeeper, loadArrangement } from '../selling/delivery';
-import { checkRoom, loadShelf, quotaText, type Shelf } from '../selling/host';
+import { checkRoom, loadStorage, quotaText, type HostedStorage } from '../selling/host';
 import { hostReadsText } from '../selling/hosting';
 import { isRawPersonal, saltContent, saltText } from '../forms/salt';
 import { storeFile, type Keeper } from '../selling/upload';
@@ -27,8 +27,8 @@ async function requireKeeper(code: string): Promise<Keeper | undefined> {
   );
 }
 
-function keeperHint(keeper?: Keeper, shelf?: Shelf): string {
-  if (shelf) return hostReadsText() + t('', ' ') + quotaText(shelf);
+function keeperHint(keeper?: Keeper, storage?: HostedStorage): string {
+  if (storage) return hostReadsText() + t('', ' ') + quotaText(storage);
   return keeper
     ? t('本机的交付服务将保存一份副本。', 'This computer’s delivery service keeps a copy.')
     : t(
@@ -85,13 +85,13 @@ async function publishingForm(code: string, corrected?: api.Edition): Promise<Fo
   if (!series.live && ['REGISTERED', 'LICENSED'].includes(entry.asset.stage))
     throw new Error(entry.provision ? unpreparedCorrectionText() : unlistedCorrectionText());
   const [{ asset }, check] = [entry, await loadEditionCheck(entry, series.live, corrected?.content)];
-  const shelf = keeper?.host ? await loadShelf(keeper.host) : undefined;
+  const storage = keeper?.host ? await loadStorage(keeper.host) : undefined;
   let file: File | undefined;
   const content: Field = {
     name: 'content',
     kind: 'file',
     label: t('数据文件', 'Data file'),
-    hint: keeperHint(keeper, shelf),
+    hint: keeperHint(keeper, storage),
     chosen(chosen, answers) {
       file = chosen;
       if (!corrected) answers.date = dateInName(chosen.name) ?? answers.date;
@@ -100,7 +100,7 @@ async function publishingForm(code: string, corrected?: api.Edition): Promise<Fo
     check(digest) {
       if (!file?.size) return t('文件为空。', 'This file is empty.');
       if (digest === corrected?.content) return t('此文件与原版相同。', 'This is the file that you want to correct.');
-      return checkRoom(shelf, digest, file.size);
+      return checkRoom(storage, digest, file.size);
     },
   };
   const hint = t('留空则为今天。', 'Without one, it is today.');

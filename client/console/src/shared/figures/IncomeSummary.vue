@@ -16,7 +16,7 @@ const free = computed(() => rowsOf<SumRow>(sums, 'totals').filter((row) => !row.
     <section class="card">
       <h2>{{ t('累计收入', 'Your income so far') }}</h2>
       <strong class="price" data-sum="received">{{ figureText(totals, 'received') }}</strong>
-      <p class="desk-hint">{{ t('已扣除服务费、他方分成和退款。', 'After fees, others’ shares and refunds.') }}</p>
+      <p class="ui-hint">{{ t('已扣除服务费、他方分成和退款。', 'After fees, others’ shares and refunds.') }}</p>
       <dl class="facts">
         <dt>{{ t('待结算', 'Not yet settled') }}</dt>
         <dd data-sum="expected">{{ figureText(totals, 'expected') }}</dd>
@@ -31,7 +31,7 @@ const free = computed(() => rowsOf<SumRow>(sums, 'totals').filter((row) => !row.
           <dd>{{ dealsText(free) }}</dd>
         </template>
       </dl>
-      <p v-if="isPartial(sums)" class="desk-hint">
+      <p v-if="isPartial(sums)" class="ui-hint">
         {{ t('其他各方的交易对贵方不可见。', 'Any deals of others are hidden from you.') }}
       </p>
     </section>

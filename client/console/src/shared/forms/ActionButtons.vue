@@ -15,7 +15,7 @@ function placeOf({ target }: Event): string | undefined {
 </script>
 
 <template>
-  <div class="desk-actions no-print">
+  <div class="ui-actions no-print">
     <ElButton
       v-for="one in actions"
       :key="one.label"
@@ -26,6 +26,6 @@ function placeOf({ target }: Event): string | undefined {
       {{ one.label }}
     </ElButton>
     <slot />
-    <p v-if="failure" class="desk-mistake" role="alert">{{ failure }}</p>
+    <p v-if="failure" class="ui-mistake" role="alert">{{ failure }}</p>
   </div>
 </template>

@@ -100,7 +100,7 @@ async function submit() {
   if (sharesMistake.value || fields.value.some(mistakeIn)) {
     isUnfolded.value ||= fields.value.some((field) => field.folded && mistakeIn(field));
     await nextTick();
-    root.value?.querySelector('.desk-mistake')?.parentElement?.querySelector<HTMLElement>('input, select')?.focus();
+    root.value?.querySelector('.ui-mistake')?.parentElement?.querySelector<HTMLElement>('input, select')?.focus();
     return;
   }
   const isAsked = (name: string) => form.fields?.find((field) => field.name === name)?.asked?.(answers) ?? true;
@@ -120,7 +120,7 @@ async function submit() {
 </script>
 
 <template>
-  <form ref="root" class="desk-form" @submit.prevent="submit">
+  <form ref="root" class="ui-form" @submit.prevent="submit">
     <p v-if="wasRestored" class="wide muted" role="status">
       {{ t('已恢复上次填写但未提交的内容。', 'This is what you entered before, and did not send.') }}
     </p>
@@ -133,8 +133,8 @@ async function submit() {
       :key="field.name"
       :class="{ wide: field.wide || field.kind === 'file' || field.name === 'reason' }"
     >
-      <h2 v-if="field.heading" class="desk-section">{{ field.heading }}</h2>
-      <label class="desk-label" :for="id + field.name">
+      <h2 v-if="field.heading" class="ui-section">{{ field.heading }}</h2>
+      <label class="ui-label" :for="id + field.name">
         {{ field.label }}<span v-if="field.optional" class="muted">{{ t('（选填）', ' (optional)') }}</span>
       </label>
       <FileDigest
@@ -148,7 +148,7 @@ async function submit() {
         @file="takeFile(field, $event)"
       />
       <PartyInput v-else-if="field.kind === 'party'" v-model="answers[field.name]" v-bind="attributes(field)" />
-      <select v-else-if="field.choices" v-model="answers[field.name]" class="desk-input" v-bind="attributes(field)">
+      <select v-else-if="field.choices" v-model="answers[field.name]" class="ui-input" v-bind="attributes(field)">
         <option value="" :disabled="!field.optional">{{ t('请选择', 'Choose') }}</option>
         <option v-for="choice in field.choices" :key="choice.value" :value="choice.value">{{ choice.label }}</option>
       </select>
@@ -161,7 +161,7 @@ async function submit() {
         v-bind="attributes(field)"
         @input="field.changed?.($event, answers)"
       />
-      <p v-if="mistakeIn(field)" :id="`${id}${field.name}-hint`" class="desk-mistake" role="alert">
+      <p v-if="mistakeIn(field)" :id="`${id}${field.name}-hint`" class="ui-mistake" role="alert">
         {{ mistakeIn(field) }}
       </p>
       <NoticeBar
@@ -170,7 +170,7 @@ async function submit() {
         kind="warn"
         >{{ field.warn(answers[field.name]) }}</NoticeBar
       >
-      <p v-else :id="`${id}${field.name}-hint`" class="desk-hint">{{ field.kind === 'file' ? '' : field.hint }}</p>
+      <p v-else :id="`${id}${field.name}-hint`" class="ui-hint">{{ field.kind === 'file' ? '' : field.hint }}</p>
       <component :is="field.view(answers)" v-if="field.view?.(answers)" />
       <slot :name="field.name" :answers="answers" />
       <ElButton v-if="field.many" link type="primary" @click="addAnother(field)">{{
@@ -181,9 +181,9 @@ async function submit() {
       <ElButton @click="isUnfolded = true">{{ t('更多选项', 'More options') }}</ElButton>
     </div>
     <fieldset v-if="form.shares && hasShares" class="wide">
-      <legend class="desk-label">{{ form.shares.label }}</legend>
+      <legend class="ui-label">{{ form.shares.label }}</legend>
       <ShareRows v-model="shares" :parts="form.shares.parts" />
-      <p v-if="sharesMistake" class="desk-mistake" role="alert">{{ sharesMistake }}</p>
+      <p v-if="sharesMistake" class="ui-mistake" role="alert">{{ sharesMistake }}</p>
     </fieldset>
     <slot name="summary" />
     <div v-if="form.preview" class="wide stats" role="status">
@@ -201,7 +201,7 @@ async function submit() {
       }}
     </p>
     <progress v-if="busy" class="wide" :value="preparedPart" :aria-label="t('正在准备', 'Preparing')" />
-    <p v-if="failure" class="wide desk-mistake" role="alert">{{ failure }}</p>
+    <p v-if="failure" class="wide ui-mistake" role="alert">{{ failure }}</p>
     <div class="wide">
       <ElButton type="primary" native-type="submit" :disabled="busy">{{
         form.submit ?? t('下一步', 'Continue')

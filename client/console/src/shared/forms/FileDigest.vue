@@ -50,7 +50,7 @@ onUnmounted(() => (chosen.value = undefined));
 <template>
   <div role="group">
     <FileDrop :label="chosen?.name ?? t('选择文件', 'Choose a file')" @file="hash" />
-    <div class="desk-hint" role="status">
+    <div class="ui-hint" role="status">
       <template v-if="failure">{{ failure }}</template>
       <details v-else-if="digest">
         <summary>

@@ -10,8 +10,8 @@ const shares = defineModel<Share[]>({ required: true });
 </script>
 
 <template>
-  <div v-for="(share, index) in shares" :key="index" class="desk-share">
-    <select v-if="parts" v-model="share.part" class="desk-input" :aria-label="t('款项', 'Paid as')">
+  <div v-for="(share, index) in shares" :key="index" class="ui-share">
+    <select v-if="parts" v-model="share.part" class="ui-input" :aria-label="t('款项', 'Paid as')">
       <option v-for="part in parts" :key="part" :value="part">{{ word(part) }}</option>
     </select>
     <PartyInput v-model="share.organisation" :aria-label="t('机构', 'Organisation')" />

@@ -67,7 +67,7 @@ export interface Form {
   sequel?(subject: string, answers: Answers): wire.Operation[];
   /** Called once the ledger has taken the operations. */
   signed?(): Promise<void>;
-  /** Everybody who must agree. When that includes others, the operations reach their desks as a draft. */
+  /** Everybody who must agree. When that includes others, the operations reach their inboxes as a draft. */
   signers?(answers: Answers, shares: Share[]): string[];
 }
 
@@ -159,13 +159,13 @@ export const draftOf = (operations: wire.Operation[], signers: string[]): wire.O
   submit_draft: { reference: makeReference(), signers, operations, expires_ms: inDays(DRAFT_DAYS) },
 });
 
-/** The owners of a minimum price sign a subscription plan, and a trial names them. If it fails, the signing dialogue says why. */
+/** The owners of a minimum price sign a subscription plan, and a dry run names them. If it fails, the signing dialogue says why. */
 async function priceSetters(operations: wire.Operation[]): Promise<string[]> {
   if (!operations.some(({ create_listing }) => create_listing?.plan?.subscription)) return [];
-  const trial = await post<api.DryRun>('/v1/transactions:dry-run', { sender: myId(), operations }).catch(
+  const dryRun = await post<api.DryRun>('/v1/transactions:dry-run', { sender: myId(), operations }).catch(
     () => undefined,
   );
-  const refusal = trial?.receipt.results.find(({ code }) => code === 'BELOW_LEAST_PRICE');
+  const refusal = dryRun?.receipt.results.find(({ code }) => code === 'BELOW_LEAST_PRICE');
   return (refusal?.would_pass ?? []).filter(({ name }) => name === 'signature_of').map(({ value }) => value);
 }
 

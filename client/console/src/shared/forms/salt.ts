@@ -38,7 +38,7 @@ export const saltText = () =>
     'The fingerprint of personal data gets a salt, which is saved as a .salt file. Keep it with the data, because the file cannot be checked without it.',
   );
 
-/** Salts the answer `content` if the data needs it. Call it before anything is sent, even a trial. */
+/** Salts the answer `content` if the data needs it. Call it before anything is sent, even a dry run. */
 export async function saltContent(
   asset: Kind,
   answers: Answers,

@@ -9,11 +9,11 @@ defineProps<{ result?: Inspection; findings: Column[]; advice: string; remarks: 
 
 <template>
   <div class="stack" data-test="chosen-file">
-    <p v-if="!result" class="desk-hint" role="status">
+    <p v-if="!result" class="ui-hint" role="status">
       {{ t('正在本机检查文件…', 'Inspecting the file on this computer…') }}
     </p>
     <details v-else-if="result.inspected">
-      <summary class="desk-hint">
+      <summary class="ui-hint">
         {{
           t(
             `已检查：${count(result.rows)} 行，${count(result.columns.length)} 列`,

@@ -51,7 +51,7 @@ const hasEnded = ({ offerUntilMs, listing }: Negotiation & { offerUntilMs?: stri
             <span v-else-if="hasEnded(item)" class="badge warn">{{ t('已失效', 'Ended') }}</span>
           </template>
         </h2>
-        <p class="desk-facts">
+        <p class="ui-facts">
           <span>{{ t('买方', 'Buyer') }} <PartyName :id="item.consumer" /></span>
           <span>{{ t('卖方', 'Seller') }} <PartyName :id="item.provider" /></span>
           <span v-if="item.terms">{{ t('挂牌价', 'Listed at') }} {{ priceText(item.terms.price) }}</span>
@@ -59,7 +59,7 @@ const hasEnded = ({ offerUntilMs, listing }: Negotiation & { offerUntilMs?: stri
         </p>
         <p v-if="item.reason" translate="no">{{ visible(item.reason) }}</p>
       </div>
-      <strong class="desk-price">{{ money(item.price) }}</strong>
+      <strong class="ui-price">{{ money(item.price) }}</strong>
       <ActionButtons :actions="hasEnded(item) ? [] : negotiationActions(item, Boolean(item.offerUntilMs))" />
     </ItemList>
   </LoadState>

@@ -30,6 +30,6 @@ function feeText(fee: number): string {
 
 <template>
   <div v-if="fees.length" data-test="tariff">
-    <p v-for="{ id, fee } in fees" :key="id" class="desk-hint"><PartyName :id="id" />{{ feeText(fee) }}</p>
+    <p v-for="{ id, fee } in fees" :key="id" class="ui-hint"><PartyName :id="id" />{{ feeText(fee) }}</p>
   </div>
 </template>

@@ -1,4 +1,4 @@
-// The node's answer for the shop (docs/reference/queries.md), and the offers of assets that other pages list.
+// The node's answer for the shop (docs/reference/search.md), and the offers of assets that other pages list.
 import type { api } from '@sanquan/client';
 import { getAll, useLoad, type Query } from '../../frame';
 

@@ -10,11 +10,11 @@ const { loaded = 0 } = defineProps<{ items: T[]; empty: string; loaded?: number 
 
 <template>
   <SomeOf v-if="items.length" v-slot="{ shown }" :items="items">
-    <ul class="desk-list">
-      <li v-for="(item, index) in shown" :key="index" class="card desk-item"><slot :item="item" /></li>
+    <ul class="ui-list">
+      <li v-for="(item, index) in shown" :key="index" class="card ui-item"><slot :item="item" /></li>
     </ul>
   </SomeOf>
-  <p v-else class="card desk-empty">{{ empty }}</p>
+  <p v-else class="card ui-empty">{{ empty }}</p>
   <p v-if="loaded >= RECORDS_MAX" class="muted">
     {{
       t(

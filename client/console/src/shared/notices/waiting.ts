@@ -31,7 +31,7 @@ interface WaitingTask {
   deadline?: string;
 }
 
-interface Pile {
+interface TaskGroup {
   kind: string;
   items: string;
 }
@@ -43,19 +43,19 @@ export interface Waiting {
 }
 
 export const isUrgent = ({ kind }: { kind: string }) => DECIDED_BY_SILENCE.includes(kind) || kind === 'keys-replaced';
-const sum = (piles: Pile[]) => piles.reduce((total, { items }) => total + Number(items), 0);
+const sum = (groups: TaskGroup[]) => groups.reduce((total, { items }) => total + Number(items), 0);
 
 async function loadPage(kind?: string) {
   // A Chinese answer has the English texts too, so it outlasts a change of language.
   const query = { kind, limit: LISTED_MAX, lang: 'zh' };
-  const { tables } = await get<TablesOf<[WaitingTask, Pile]>>('/v1/waiting', query);
-  return { tasks: tables[0].rows, piles: tables[1].rows };
+  const { tables } = await get<TablesOf<[WaitingTask, TaskGroup]>>('/v1/waiting', query);
+  return { tasks: tables[0].rows, groups: tables[1].rows };
 }
 
 /** The orders for which the node lists both a complaint and its referral. To the seller they are one task. */
-export async function loadReferable(piles: Pile[], query: Query = {}): Promise<string[]> {
+export async function loadReferable(groups: TaskGroup[], query: Query = {}): Promise<string[]> {
   const kinds = ['complained', 'refer'];
-  if (!kinds.every((kind) => piles.some((pile) => pile.kind === kind))) return [];
+  if (!kinds.every((kind) => groups.some((group) => group.kind === kind))) return [];
   const ordersIn = ({ tables }: TablesOf<[WaitingTask]>) => tables[0].rows.map(({ subject }) => subject);
   const [complained, referable] = await Promise.all(
     kinds.map((kind) => getAll('/v1/waiting', ordersIn, { ...query, kind })),
@@ -64,21 +64,21 @@ export async function loadReferable(piles: Pile[], query: Query = {}): Promise<s
 }
 
 export async function loadWaiting(): Promise<Waiting> {
-  const { tasks, piles } = await loadPage();
+  const { tasks, groups } = await loadPage();
   const urgent: WaitingTask[] = [];
   // The node orders by deadline alone, so old tasks may push an urgent one off the first page.
-  for (const { kind, items } of piles.filter(isUrgent)) {
+  for (const { kind, items } of groups.filter(isUrgent)) {
     const known = tasks.filter((task) => task.kind === kind);
     urgent.push(...(known.length < Math.min(Number(items), LISTED_MAX) ? (await loadPage(kind)).tasks : known));
   }
   urgent.sort((one, other) => Number(one.deadline) - Number(other.deadline));
-  const referable = await loadReferable(piles);
+  const referable = await loadReferable(groups);
   const others = tasks.filter(
     (task) => !isUrgent(task) && !(task.kind === 'complained' && referable.includes(task.subject)),
   );
   return {
-    total: sum(piles) - referable.length,
-    urgent: sum(piles.filter(isUrgent)),
+    total: sum(groups) - referable.length,
+    urgent: sum(groups.filter(isUrgent)),
     tasks: [...urgent, ...others].slice(0, LISTED_MAX),
   };
 }

@@ -49,7 +49,7 @@ const hint = computed(() => {
         <dd class="num">{{ money(sum) }}</dd>
       </template>
     </dl>
-    <p v-if="hint" class="desk-hint">{{ hint }}</p>
+    <p v-if="hint" class="ui-hint">{{ hint }}</p>
   </section>
 </template>
 

@@ -31,7 +31,7 @@ const step = computed(() => stepsAhead(view.value)[0] ?? ending(view.value));
       <OrderBadge :view="view" />
       <span v-if="sellsOwnership(view)" class="badge">{{ t('所有权', 'Ownership') }}</span>
     </h2>
-    <p class="desk-facts">
+    <p class="ui-facts">
       <span v-if="order.buyer !== myId()">{{ t('买方', 'Buyer') }} <PartyName :id="order.buyer" /></span>
       <span v-if="order.seller !== myId()">{{ t('卖方', 'Seller') }} <PartyName :id="order.seller" /></span>
       <span>{{ t('下单于', 'Ordered') }} {{ dateTime(order.placed_ms) }}</span>
@@ -49,7 +49,7 @@ const step = computed(() => stepsAhead(view.value)[0] ?? ending(view.value));
     </p>
     <HoldNotice :hold="view.hold" class="notice-above" />
   </div>
-  <strong class="desk-price">{{
+  <strong class="ui-price">{{
     !order.price && view.calls?.price ? t('按次计费', 'By the call') : priceText(orderedPrice(view))
   }}</strong>
   <ActionButtons :actions="isPlain || found.data ? orderActions(view) : []">

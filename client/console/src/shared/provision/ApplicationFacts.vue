@@ -19,7 +19,7 @@ const status = computed(
 </script>
 
 <template>
-  <p v-if="!hidesStatus" class="desk-facts">
+  <p v-if="!hidesStatus" class="ui-facts">
     <span class="badge" :class="status.tone">{{ status.title }}</span>
     <span v-if="isUndecided(application)">{{ t('答复期限', 'Answer due by') }} {{ dateTime(application.due_ms) }}</span>
     <span v-else-if="application.answered_ms"

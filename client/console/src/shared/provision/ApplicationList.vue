@@ -20,8 +20,8 @@ const pages = usePages(
 
 <template>
   <PagedList :of="pages" :empty="t('暂无申请。', 'There are no applications.')">
-    <ul class="desk-list">
-      <li v-for="one in pages.items" :key="one.id" class="card desk-item" data-test="application">
+    <ul class="ui-list">
+      <li v-for="one in pages.items" :key="one.id" class="card ui-item" data-test="application">
         <div>
           <a v-if="!asset" :href="link('product', one.asset)" translate="no"
             ><strong>{{ text(one.title) }}</strong></a

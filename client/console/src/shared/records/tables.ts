@@ -1,4 +1,5 @@
-// The tables of the journal, the market report and the alerts (docs/reference/journal.md). The node leaves out empty cells.
+// The tables of the journal, the market report and the alerts (docs/reference/journal.md, reports.md, alerts.md).
+// The node leaves out empty cells.
 import type { api } from '@sanquan/client';
 import { money, t, word } from '../../frame';
 

@@ -65,7 +65,7 @@ export const registrationFields = ({ sectors }: Registrant, chosen: ChosenFile):
     choices: choicesOf('ENTERPRISE_DATA', 'PUBLIC_DATA', 'PERSONAL_DATA'),
     hint: t('个人数据须脱敏后才能出售。', 'Personal data must be desensitised before it is sold.'),
     view: ({ source_class }) =>
-      isRawPersonal({ source_class }) ? h('p', { class: 'desk-hint' }, saltText()) : undefined,
+      isRawPersonal({ source_class }) ? h('p', { class: 'ui-hint' }, saltText()) : undefined,
   },
   {
     ...levelField('GENERAL'),

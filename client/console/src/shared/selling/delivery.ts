@@ -6,7 +6,7 @@ import type { Host, Reach, Service } from '../downloads/reach';
 import { reachesSellers } from '../downloads/seller';
 import type { Action } from '../forms/form';
 import { myId } from '../records/records';
-import { hostKeeper, loadShelf, type Shelf } from './host';
+import { hostKeeper, loadStorage, type HostedStorage } from './host';
 import { chooseHost, isRawPublicData, leaveHost } from './hosting';
 import { localKeeper, startService } from './local';
 import { moveService, setUpService } from './own-service';
@@ -31,7 +31,7 @@ export interface Arrangement {
 export interface Delivery extends Arrangement {
   reach: Reach;
   keeper?: Keeper;
-  shelf?: Shelf;
+  storage?: HostedStorage;
   /** Those that could take the asset. */
   hosts: Host[];
   isRaw?: boolean;
@@ -76,8 +76,8 @@ export async function loadDelivery(asset: string, content: string, isProvided = 
   const { service, host, hosted } = arrangement;
   const keeper = await findKeeper(asset, arrangement);
   if (host && hosted.includes(asset)) {
-    const shelf = keeper && (await loadShelf(host).catch(() => undefined));
-    return { ...arrangement, keeper, shelf, hosts: [], reach: await loadReach(myId(), asset, content) };
+    const storage = keeper && (await loadStorage(host).catch(() => undefined));
+    return { ...arrangement, keeper, storage, hosts: [], reach: await loadReach(myId(), asset, content) };
   }
   const hosts = isOffered ? await loadHostsFor(arrangement) : [];
   const isRaw =
@@ -89,10 +89,10 @@ export async function loadDelivery(asset: string, content: string, isProvided = 
 
 export function deliveryActions(
   asset: string,
-  { service, host, keeper, shelf, hosts, isProvided }: Delivery,
+  { service, host, keeper, storage, hosts, isProvided }: Delivery,
 ): Action[] {
   return [
-    keeper?.host ? leaveHost(shelf, asset) : undefined,
+    keeper?.host ? leaveHost(storage, asset) : undefined,
     keeper && service && moveService(service),
     hosts.length > 0 && chooseHost(asset, hosts, Boolean(service), isProvided),
     isOwnConsole.value && !service && !host && setUpService(),

@@ -1,4 +1,4 @@
-// The signed-in seller's shelf at a host, which delivers for sellers without a server. See docs/reference/delivery-protocol.md.
+// The signed-in seller's storage at a host, which delivers for sellers without a server. See docs/reference/delivery-protocol.md.
 import { Problem, sizeText, t } from '../../frame';
 import { sellerProblem } from '../downloads/seller';
 import { askSigned } from '../downloads/signed';
@@ -19,7 +19,7 @@ export interface HostedFile {
   received: string;
 }
 
-export interface Shelf {
+export interface HostedStorage {
   quota: string;
   used: string;
   /** How long the host keeps files after the seller has left. */
@@ -28,7 +28,7 @@ export interface Shelf {
   next_cursor?: string;
 }
 
-export const shelfPath = (...parts: (string | number)[]) =>
+export const storagePath = (...parts: (string | number)[]) =>
   `/v1/uploads/${[myId(), ...parts].map(encodeURIComponent).join('/')}`;
 
 /** The codes' own sentences speak to a buyer. */
@@ -56,40 +56,40 @@ export const hostKeeper = (host: string): Keeper => ({
   host,
   pieceBytesMax: PIECE_BYTES_MAX,
   async takePiece({ asset, content, file }, offset, piece) {
-    const path = shelfPath('files', asset, content, file.size, offset);
+    const path = storagePath('files', asset, content, file.size, offset);
     const answer = await askHost<{ received: string; stored: boolean }>(host, path, piece, saltHeader(content));
     const received = Number(answer.received);
     if (!answer.stored && !(received >= 0 && received <= file.size)) throw sellerProblem('SELLER_ANSWER_INVALID');
     return { received, isStored: answer.stored };
   },
-  takeSample: (asset, { digest, bytes }) => askHost(host, shelfPath('samples', asset, digest), bytes),
+  takeSample: (asset, { digest, bytes }) => askHost(host, storagePath('samples', asset, digest), bytes),
   // The host's node may not have seen the seller's signature yet.
   mayRecover: ({ code, status }) =>
     ['SELLER_UNREACHABLE', 'NOT_HOSTED'].includes(code) || status === 429 || status > 500,
 });
 
-export async function loadShelf(host: string): Promise<Shelf> {
-  const shelf = await askHost<Shelf>(host, shelfPath());
-  for (let page = shelf; page.next_cursor && page.files.length && shelf.files.length < RECORDS_MAX; ) {
-    page = await askHost<Shelf>(host, shelfPath('after', page.next_cursor));
-    shelf.files.push(...page.files);
+export async function loadStorage(host: string): Promise<HostedStorage> {
+  const storage = await askHost<HostedStorage>(host, storagePath());
+  for (let page = storage; page.next_cursor && page.files.length && storage.files.length < RECORDS_MAX; ) {
+    page = await askHost<HostedStorage>(host, storagePath('after', page.next_cursor));
+    storage.files.push(...page.files);
   }
-  return shelf;
+  return storage;
 }
 
 /** Without a file it removes all, which a host does only for a seller that has left. */
 export const removeHosted = (host: string, file?: HostedFile) =>
-  askHost(host, shelfPath('remove', ...(file ? [file.asset, file.content] : [])), new Blob());
+  askHost(host, storagePath('remove', ...(file ? [file.asset, file.content] : [])), new Blob());
 
-export function quotaText(shelf: Shelf): string {
-  const [used, quota] = [sizeText(Number(shelf.used)), sizeText(Number(shelf.quota))];
+export function quotaText(storage: HostedStorage): string {
+  const [used, quota] = [sizeText(Number(storage.used)), sizeText(Number(storage.quota))];
   return t(`代存空间已用 ${used}，共 ${quota}。`, `You use ${used} of your ${quota}.`);
 }
 
 /** Says so if the file does not fit. An upload that has begun has its room already. */
-export function checkRoom(shelf: Shelf | undefined, content: string, size = 0): string | false {
-  if (!shelf || shelf.files.some((file) => file.content === content)) return false;
-  const freeBytes = Math.max(Number(shelf.quota) - Number(shelf.used), 0);
+export function checkRoom(storage: HostedStorage | undefined, content: string, size = 0): string | false {
+  if (!storage || storage.files.some((file) => file.content === content)) return false;
+  const freeBytes = Math.max(Number(storage.quota) - Number(storage.used), 0);
   const [needed, free] = [sizeText(size), sizeText(freeBytes)];
   return (
     size > freeBytes &&

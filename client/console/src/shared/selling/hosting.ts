@@ -4,7 +4,7 @@ import { duration, partyName, post, t } from '../../frame';
 import type { Host } from '../downloads/reach';
 import { action, primary, type Field } from '../forms/form';
 import { myId } from '../records/records';
-import type { Shelf } from './host';
+import type { HostedStorage } from './host';
 
 export const hostReadsText = () =>
   t(
@@ -56,8 +56,8 @@ export const hostOperations = (
 
 /** Only the ledger's rules know whether public data has been processed enough. */
 export async function isRawPublicData(asset: string, host: string, hasOwnService: boolean): Promise<boolean> {
-  const trial = { sender: myId(), operations: hostOperations(asset, host, { hasOwnService }) };
-  const { receipt } = await post<api.DryRun>('/v1/transactions:dry-run', trial);
+  const dryRun = { sender: myId(), operations: hostOperations(asset, host, { hasOwnService }) };
+  const { receipt } = await post<api.DryRun>('/v1/transactions:dry-run', dryRun);
   return receipt.results.some(({ code }) => code === 'RAW_DATA_NOT_HOSTED');
 }
 
@@ -73,12 +73,12 @@ export const chooseHost = (asset: string, hosts: Host[], hasOwnService: boolean,
     operations: ({ host }) => hostOperations(asset, host, { hasOwnService, consents }),
   }));
 
-function leavingNote(shelf?: Shelf): string {
+function leavingNote(storage?: HostedStorage): string {
   const licences = t(
     '代存方将立即停止交付。已售出的许可继续有效，贵方仍须提供文件：在贵方另行交付之前，客户无法下载，未交付的订单到期可退款，订阅方可以投诉。挂牌不会自动下架。',
     'The host stops delivering at once. Running licences go on, and you still owe their files. Until you deliver in another way, customers cannot download, undelivered orders can be refunded, and subscribers can complain. Your listings stay open. ',
   );
-  const kept = Number(shelf?.keep_ms) > 0 && duration(Number(shelf?.keep_ms));
+  const kept = Number(storage?.keep_ms) > 0 && duration(Number(storage?.keep_ms));
   return (
     licences +
     (kept
@@ -91,9 +91,9 @@ function leavingNote(shelf?: Shelf): string {
 }
 
 /** For one asset, or without one for all. */
-export const leaveHost = (shelf?: Shelf, asset?: string) =>
+export const leaveHost = (storage?: HostedStorage, asset?: string) =>
   action(asset ? t('停止代存', 'End the hosting') : t('退出代存', 'Leave this host'), () => ({
-    note: leavingNote(shelf),
+    note: leavingNote(storage),
     fields: [],
     operations: () => [{ end_hosting: { asset } }],
   }));

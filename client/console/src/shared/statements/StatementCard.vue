@@ -66,7 +66,7 @@ const actions = computed(() => {
       <span class="badge" :class="status.liveTone">{{ status.text }}</span>
     </h2>
     <p v-if="withSubject"><SubjectName :subject="terms.subject" /></p>
-    <p class="desk-facts">
+    <p class="ui-facts">
       <span><PartyName :id="item.statement.signer" /> · {{ date(item.statement.made_ms) }}</span>
       <span v-for="id in terms.addressees" :key="id">{{ t('致', 'To') }} <PartyName :id="id" /></span>
       <span v-if="Number(terms.valid_until_ms)"

@@ -22,7 +22,7 @@ import { inputName, ledgerValue, loadChoices, loadField } from './fields';
 export type FormRow = decoded.RuleRow & { form: decoded.Form };
 
 /** What is known before the form opens. `of` is a state key, or only its first word. */
-export interface Occasion {
+export interface StatementContext {
   of?: string;
   answers?: string;
 }
@@ -57,7 +57,7 @@ export async function loadForm(name: string): Promise<FormRow> {
   return found;
 }
 
-async function loadSubjectFields(form: decoded.Form, { of = '', answers }: Occasion): Promise<Field[]> {
+async function loadSubjectFields(form: decoded.Form, { of = '', answers }: StatementContext): Promise<Field[]> {
   if (form.answers.length)
     return answers ? [] : [{ name: 'answers', label: t('所答复声明的编号', 'Id of the statement answered') }];
   if (isSubject(of)) return [];
@@ -112,11 +112,11 @@ function commonFields(form: decoded.Form): Field[] {
   return fields.filter((field) => !!field);
 }
 
-function statementOf({ key, form }: FormRow, occasion: Occasion, given: Answers): wire.MakeStatement {
+function statementOf({ key, form }: FormRow, context: StatementContext, given: Answers): wire.MakeStatement {
   return {
     form: key,
-    subject: form.answers.length ? undefined : [occasion.of, given.subject].filter(Boolean).join('/'),
-    answers: given.answers ?? occasion.answers,
+    subject: form.answers.length ? undefined : [context.of, given.subject].filter(Boolean).join('/'),
+    answers: given.answers ?? context.answers,
     values: form.fields.flatMap((field) =>
       answersTo(given, inputName(field)).map((one) => ({ name: field.name, value: ledgerValue(field, one) })),
     ),
@@ -130,12 +130,16 @@ function statementOf({ key, form }: FormRow, occasion: Occasion, given: Answers)
   };
 }
 
-export async function loadQuestions(row: FormRow, occasion: Occasion, reference = makeReference()): Promise<Form> {
+export async function loadQuestions(
+  row: FormRow,
+  context: StatementContext,
+  reference = makeReference(),
+): Promise<Form> {
   const { form } = row;
-  const fields = [...(await loadSubjectFields(form, occasion)), ...(await Promise.all(form.fields.map(loadField)))];
+  const fields = [...(await loadSubjectFields(form, context)), ...(await Promise.all(form.fields.map(loadField)))];
   if (isReview(form)) {
     const review = (given: Answers) =>
-      reviewForm(given.subject ?? occasion.of?.split('/')[1], form.review, given['value.sector']);
+      reviewForm(given.subject ?? context.of?.split('/')[1], form.review, given['value.sector']);
     return {
       fields: [...fields, ...(review({}).fields ?? [])],
       operations: (given) => review(given).operations(given, []),
@@ -144,17 +148,17 @@ export async function loadQuestions(row: FormRow, occasion: Occasion, reference 
   return {
     fields: [...fields, ...commonFields(form)],
     signers: ({ cosigner }) => (cosigner ? [cosigner] : []),
-    operations: (given) => [{ make_statement: { ...statementOf(row, occasion, given), reference } }],
+    operations: (given) => [{ make_statement: { ...statementOf(row, context, given), reference } }],
   };
 }
 
 /** A button that opens the form, under the statement that it answers. */
-export const attest = (name: string, occasion: Occasion) =>
+export const attest = (name: string, context: StatementContext) =>
   primary(rowTitle('form', name), async () => {
     const row = await loadForm(name);
-    const { signer, terms } = occasion.answers
-      ? (await loadStatement(occasion.answers)).statement
+    const { signer, terms } = context.answers
+      ? (await loadStatement(context.answers)).statement
       : { signer: undefined, terms: undefined };
-    const record = { form: terms?.form, signer, subject: terms?.subject ?? occasion.of, values: terms?.values };
-    return { note: descriptionOf(row.form), record, ...(await loadQuestions(row, occasion)) };
+    const record = { form: terms?.form, signer, subject: terms?.subject ?? context.of, values: terms?.values };
+    return { note: descriptionOf(row.form), record, ...(await loadQuestions(row, context)) };
   });

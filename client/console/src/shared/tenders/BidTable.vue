@@ -48,7 +48,7 @@ async function check(files: File[]) {
       @files="attempt(() => check($event))"
     />
     <progress v-if="busy" :aria-label="t('正在计算指纹', 'Computing the fingerprint')" />
-    <p v-if="failure" class="desk-mistake" role="alert">{{ failure }}</p>
+    <p v-if="failure" class="ui-mistake" role="alert">{{ failure }}</p>
     <template v-for="[digest, name] in checked" :key="digest">
       <NoticeBar v-if="!isOfBid(digest)" kind="warn">
         {{ t('该文件与已公开的投标均不符：', 'This file belongs to no revealed bid: ')

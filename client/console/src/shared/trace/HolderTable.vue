@@ -113,7 +113,7 @@ function rightText({ code, basis, until_ms = '0' }: api.TracedParty): string {
       }}
     </p>
     <SomeOf v-slot="{ shown }" :items="asset.deletions">
-      <p v-for="one in shown" :key="one.holder" class="desk-facts">
+      <p v-for="one in shown" :key="one.holder" class="ui-facts">
         <PartyName :id="one.holder" />
         <span v-if="one.confirmed_ms" class="badge good"
           >{{ t('已确认', 'Confirmed') }} {{ date(one.confirmed_ms) }}</span
@@ -137,7 +137,7 @@ h3 {
 .badge + .badge {
   margin-left: 4px;
 }
-.scroll + .desk-actions {
+.scroll + .ui-actions {
   margin-top: 12px;
 }
 </style>

@@ -72,7 +72,7 @@ function editionDeed(it: string, change: decoded.ChangeEdition['change'], known?
   }
 }
 
-/** A trial has no cosigners, so it may fail. The receipt then has the same remarks. */
+/** A dry run has no cosigners, so it may fail. The receipt then has the same remarks. */
 async function calendarNotes(record_collection: decoded.RecordCollection, read: Reading): Promise<string[]> {
   const { same_period_as: same, older_than: newest } = await read
     .tryOut(t('版次', 'edition'), { record_collection })

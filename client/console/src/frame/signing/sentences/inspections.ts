@@ -5,7 +5,7 @@ import { t } from '../../language';
 import type { Deed } from './deed';
 import { quoted } from './marks';
 
-interface Occasion {
+interface SentenceInput {
   terms: decoded.MakeStatement;
   about: string;
   take(name: string): string;
@@ -26,7 +26,7 @@ function readDetails({ values }: decoded.MakeStatement) {
   }
 }
 
-export function inspectionDeed({ terms, about, take }: Occasion): Deed | undefined {
+export function inspectionDeed({ terms, about, take }: SentenceInput): Deed | undefined {
   const details = readDetails(terms);
   const counts = ['rows', 'identifiers', 'unexplained'].map(take);
   if (!details || !counts.every((one) => /^\d+$/.test(one))) return undefined;
@@ -49,7 +49,7 @@ export function inspectionDeed({ terms, about, take }: Occasion): Deed | undefin
   };
 }
 
-export function promiseDeed({ terms, about }: Occasion): Deed | undefined {
+export function promiseDeed({ terms, about }: SentenceInput): Deed | undefined {
   const details = readDetails(terms);
   return (
     details && {

@@ -3,10 +3,10 @@ import { duration, percent } from '../../format';
 import { t } from '../../language';
 import type { Deed } from './deed';
 import { quoted, sumOf } from './marks';
-import type { Occasion, Own } from './occasion';
+import type { SentenceInput, Own } from './sentence-input';
 import { subjectText } from './phrases';
 
-async function entrustingDeed({ read, about, take }: Occasion): Promise<Deed> {
+async function entrustingDeed({ read, about, take }: SentenceInput): Promise<Deed> {
   const number = (name: string, show: (value: string) => string) =>
     (/^\d+$/.test(take(name)) ? show : quoted)(take(name));
   const [who, share, term] = [await read.party(take('platform')), number('share', percent), number('term', duration)];
@@ -21,9 +21,9 @@ async function entrustingDeed({ read, about, take }: Occasion): Promise<Deed> {
 }
 
 export const provisionDeeds: Record<string, Own> = {
-  async provision(occasion) {
-    const { about, take } = occasion;
-    if (take('way') === 'entrusted') return entrustingDeed(occasion);
+  async provision(input) {
+    const { about, take } = input;
+    if (take('way') === 'entrusted') return entrustingDeed(input);
     const does = new Map([
       ['open', t(`将${about}向所有人无条件开放`, `open ${about} to everybody`)],
       ['application', t(`将${about}有条件开放，依申请提供`, `provide ${about} on application`)],

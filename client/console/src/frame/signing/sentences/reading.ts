@@ -63,11 +63,14 @@ export class Reading {
   record = async <T>(what: string, key: string) =>
     (await this.get<RecordsOf<T>>(what, '/v1/records?key=', key)).records[0].record;
 
-  /** Some authorities may end a record that they may not read. The facts of a trial tell them what it is. */
+  /** Some authorities may end a record that they may not read. The facts of a dry run tell them what it is. */
   tryOut = (what: string, operation: decoded.Operation) =>
     this.once(what, JSON.stringify(operation), async () => {
-      const trial = await post<api.DryRun>('/v1/transactions:dry-run', { sender: this.actor, operations: [operation] });
-      const [{ code, facts = [] }] = trial.receipt.results;
+      const dryRun = await post<api.DryRun>('/v1/transactions:dry-run', {
+        sender: this.actor,
+        operations: [operation],
+      });
+      const [{ code, facts = [] }] = dryRun.receipt.results;
       if (code !== 'OK') throw Object.assign(new Error(code), { code });
       return Object.fromEntries(facts.map(({ name, value }) => [name, value]));
     });

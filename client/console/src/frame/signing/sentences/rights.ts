@@ -100,8 +100,8 @@ export const rightWordings = {
     return { does, notes: [lowering, ...grantNotes(grant, isOwn)], isAside: isOwn && read.actor === me.value?.id };
   },
   async revoke_right(revoke_right, read) {
-    const trial = () => read.tryOut(t('授权', 'grant'), { revoke_right });
-    const grant = await read.grant(revoke_right.grant).catch(unless([403], trial));
+    const dryRun = () => read.tryOut(t('授权', 'grant'), { revoke_right });
+    const grant = await read.grant(revoke_right.grant).catch(unless([403], dryRun));
     return {
       does: t('撤销', 'revoke ') + (await grantText(grant, read)),
       notes: [

@@ -3,7 +3,7 @@ import type { decoded } from '@sanquan/client';
 import type { Deed } from './deed';
 import type { Reading } from './reading';
 
-export interface Occasion {
+export interface SentenceInput {
   read: Reading;
   terms: decoded.MakeStatement;
   /** The subject and the addressees in words. */
@@ -12,4 +12,4 @@ export interface Occasion {
   /** A value that was taken is not listed again below the sentence. */
   take(name: string): string;
 }
-export type Own = (occasion: Occasion) => string | Deed | undefined | Promise<string | Deed | undefined>;
+export type Own = (input: SentenceInput) => string | Deed | undefined | Promise<string | Deed | undefined>;

@@ -8,12 +8,12 @@ import { hasRules5 } from '../../state';
 import type { Deed, Wordings } from './deed';
 import { inspectionDeed, promiseDeed } from './inspections';
 import { quoted, sumOf, until, when } from './marks';
-import type { Occasion, Own } from './occasion';
+import type { SentenceInput, Own } from './sentence-input';
 import { readOrder, statementText, subjectText } from './phrases';
 import { provisionDeeds } from './provision';
 import { unless, type Reading } from './reading';
 
-async function alertText({ read, take }: Occasion): Promise<string> {
+async function alertText({ read, take }: SentenceInput): Promise<string> {
   const { tables } = await read.get<TablesOf<[{ asset?: string }]>>(
     t('预警', 'alert'),
     '/v1/alert-cases/',
@@ -134,12 +134,12 @@ const OWN = new Map<string, Own>(
     },
     'case-opening': () => t('立案，并引用下列流水', 'open a case that cites these rows'),
     'case-file': () => t('签署本案卷及其所选流水', 'sign this case file and its selection of rows'),
-    async 'alert-closure'(occasion) {
-      const alert = await alertText(occasion);
+    async 'alert-closure'(input) {
+      const alert = await alertText(input);
       return t(`将${alert}结案，不再处理`, `close ${alert} without further action`);
     },
-    async 'alert-referral'(occasion) {
-      const [alert, { to }] = [await alertText(occasion), occasion];
+    async 'alert-referral'(input) {
+      const [alert, { to }] = [await alertText(input), input];
       return {
         does: t(`将${alert}移交给${to}`, `hand ${alert} to ${to}`),
         notes: [t('接收方将可查看该预警及相关交易', 'The addressee will see the alert and its trades')],
@@ -165,7 +165,7 @@ const OWN = new Map<string, Own>(
   } satisfies Record<string, Own>),
 );
 
-async function anyStatement({ read, terms, about, to }: Occasion): Promise<Deed> {
+async function anyStatement({ read, terms, about, to }: SentenceInput): Promise<Deed> {
   const form = await read.formTitle(terms.form);
   const does = terms.answers
     ? t(`以“${form}”答复${about}`, `answer ${about} with “${form}”`)
@@ -182,7 +182,7 @@ async function anyStatement({ read, terms, about, to }: Occasion): Promise<Deed>
 export const statementWordings = {
   async make_statement(terms, read) {
     const taken = new Set<decoded.Fact | undefined>();
-    const occasion: Occasion = {
+    const input: SentenceInput = {
       read,
       terms,
       about: await (terms.answers ? statementText(terms.answers, read) : subjectText(terms.subject, read)),
@@ -193,8 +193,8 @@ export const statementWordings = {
         return fact?.value ?? '';
       },
     };
-    const own = await OWN.get(terms.form)?.(occasion);
-    const deed = typeof own === 'string' ? { does: own } : (own ?? (await anyStatement(occasion)));
+    const own = await OWN.get(terms.form)?.(input);
+    const deed = typeof own === 'string' ? { does: own } : (own ?? (await anyStatement(input)));
     return {
       ...deed,
       notes: [

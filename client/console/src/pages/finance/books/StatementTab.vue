@@ -14,13 +14,11 @@ const period = computed(() => (isSame(days, monthOf(month)) ? { ...days, zone: '
 
 <template>
   <div class="card">
-    <div class="desk-filters">
+    <div class="ui-filters">
       <label
-        >{{ t('自', 'From') }} <input v-model.lazy="days.from" class="desk-input" type="date" :max="days.to"
+        >{{ t('自', 'From') }} <input v-model.lazy="days.from" class="ui-input" type="date" :max="days.to"
       /></label>
-      <label
-        >{{ t('至', 'To') }} <input v-model.lazy="days.to" class="desk-input" type="date" :min="days.from"
-      /></label>
+      <label>{{ t('至', 'To') }} <input v-model.lazy="days.to" class="ui-input" type="date" :min="days.from" /></label>
       <ExportButton name="statement" path="/v1/statement" :query="{ ...period, details: true }">{{
         t('导出 CSV', 'Export CSV')
       }}</ExportButton>

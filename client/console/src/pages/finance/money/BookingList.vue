@@ -30,7 +30,7 @@ const bookings = usePages(
             {{ dateTime(booking.time) }} · <span translate="no">{{ visible(booking.reference ?? '') }}</span>
           </p>
         </div>
-        <strong class="desk-price">{{ money(booking.amount, booking.currency) }}</strong>
+        <strong class="ui-price">{{ money(booking.amount, booking.currency) }}</strong>
       </div>
     </PagedList>
   </section>

@@ -54,17 +54,17 @@ const parts = computed(() =>
     <div v-for="{ title, hint, sum, orders, all } in parts" :key="title" class="part">
       <div class="page-head">
         <h3>{{ title }}</h3>
-        <strong class="desk-price">{{ sum }}</strong>
+        <strong class="ui-price">{{ sum }}</strong>
       </div>
-      <p class="desk-hint">{{ hint }}</p>
+      <p class="ui-hint">{{ hint }}</p>
       <p v-for="(one, index) in orders" :key="index" class="page-head">
-        <span class="desk-facts">
+        <span class="ui-facts">
           <a :href="link('order', one.id)" translate="no">{{ assetTitle(one.asset) }}</a>
           <PartyName :id="one.side === 'sales' ? one.buyer : one.seller" />
         </span>
         <span class="num">{{ money(one.held, one.currency) }}</span>
       </p>
-      <p v-if="all" class="desk-hint">
+      <p v-if="all" class="ui-hint">
         {{ t(`共 ${all} 笔，以上为金额最大的几笔。`, `These are the largest of ${all}.`) }}
       </p>
     </div>
@@ -75,7 +75,7 @@ const parts = computed(() =>
 h3 {
   margin: 0 auto 0 0;
 }
-.desk-price {
+.ui-price {
   white-space: normal;
 }
 .part + .part {

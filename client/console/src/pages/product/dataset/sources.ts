@@ -25,10 +25,10 @@ export async function confirmReceipt({ entrusting, grant, edition }: Provision, 
   const operations = [
     { record_use: { grant, action: 'AGGREGATE', count: '1', reference: `fetched/${grant}/${number}` } },
   ];
-  const trial = await post<api.DryRun>('/v1/transactions:dry-run', { sender: myId(), operations }).catch(
+  const dryRun = await post<api.DryRun>('/v1/transactions:dry-run', { sender: myId(), operations }).catch(
     () => undefined,
   );
-  if (trial?.accepted !== false) await transact(operations);
+  if (dryRun?.accepted !== false) await transact(operations);
 }
 
 export const editionPath = ({ asset, file_name }: Provision, { number, name }: api.Edition) =>

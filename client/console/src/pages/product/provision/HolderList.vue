@@ -41,7 +41,7 @@ const downloadsBy = (holder: string) =>
       >
         <div>
           <PartyName :id="item.holder" />
-          <p class="desk-facts">
+          <p class="ui-facts">
             <span class="badge">{{ item.role === 'host' ? t('代存方', 'Host') : t('接收方', 'Recipient') }}</span>
             <span>{{ t(`${date(item.since_ms)} 起`, `Since ${date(item.since_ms)}`) }}</span>
             <span v-if="reported.data && item.role !== 'host'"

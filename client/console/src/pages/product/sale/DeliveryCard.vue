@@ -21,7 +21,7 @@ const { code, content, isProvided, isWithdrawn } = defineProps<{
 }>();
 const delivery = useLoad(() => loadDelivery(code, content, isProvided));
 const found = computed(() => delivery.data);
-const held = computed(() => found.value?.shelf?.files.find((one) => one.asset === code && one.content === content));
+const held = computed(() => found.value?.storage?.files.find((one) => one.asset === code && one.content === content));
 const begun = computed(() => (held.value?.kind === 'unfinished' ? held.value : undefined));
 const { failure, attempt } = useAttempt();
 
@@ -68,7 +68,7 @@ function begunText(): string {
           <template v-if="found.keeper.host">
             <p v-if="!isWithdrawn">{{ hostReadsText() }}</p>
             <p>
-              {{ found.shelf && quotaText(found.shelf) }}
+              {{ found.storage && quotaText(found.storage) }}
               <a :href="link('products', 'files')">{{ t('代存文件', 'Hosted files') }}</a>
             </p>
           </template>

@@ -7,7 +7,7 @@ import { myId } from '../../../shared/records/records';
 import FileRequests from '../../../shared/reviews/FileRequests.vue';
 import { mayHaveSample } from '../../../shared/samples/consent';
 import HolderList from '../provision/HolderList.vue';
-import ProviderDesk from '../provision/ProviderDesk.vue';
+import ProviderPanel from '../provision/ProviderPanel.vue';
 import SaleSteps from './SaleSteps.vue';
 import { hasServices } from '../../../shared/selling/delivery';
 import DeliveryCard from './DeliveryCard.vue';
@@ -47,7 +47,7 @@ watch(
     <div v-if="progress.data && way" class="split">
       <div class="stack">
         <FileRequests :asset="code" /><SaleSteps :progress="progress.data" />
-        <ProviderDesk
+        <ProviderPanel
           v-if="way.provision && way.owners.includes(myId())"
           :entry="progress.data.entry"
           :takes-applications="way.provision.way !== 'open' && !way.provision.entrusting"

@@ -39,7 +39,7 @@ const actions = computed(() => {
           <span>{{ t('争议中', 'In dispute') }}</span> <strong>{{ figureText(shares, 'disputed') }}</strong>
         </div>
       </div>
-      <p class="desk-hint">
+      <p class="ui-hint">
         {{
           t(
             '他方经营贵方数据所付的全部分成，含已终止的授权。各项数据的收入见“我的产品”。',
@@ -71,7 +71,7 @@ const actions = computed(() => {
         <TermsLine v-if="item.entrusting" :party="item.entrusting.platform" :terms="item.entrusting" />
       </ProductRow>
       <div class="row">
-        <strong v-if="sums.data" class="desk-price">{{
+        <strong v-if="sums.data" class="ui-price">{{
           figureText(incomeFrom(sums.data, item.asset), 'received')
         }}</strong>
         <a :href="link('product', item.asset, { tab: 'customers' })">{{

@@ -7,7 +7,7 @@ defineProps<{ party: string; terms: api.Entrusting }>();
 </script>
 
 <template>
-  <p class="desk-facts">
+  <p class="ui-facts">
     <PartyName :id="party" />
     <span>{{ t('提供方分成', 'Owner’s share') }} {{ percent(terms.basis_points) }}</span>
     <span v-if="terms.price_min">{{ t('最低售价', 'Lowest price') }} {{ money(terms.price_min) }}</span>

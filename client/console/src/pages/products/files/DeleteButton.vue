@@ -21,7 +21,7 @@ async function confirm() {
       <button class="button" :disabled="busy" @click="attempt(confirm)">{{ t('确认删除', 'Delete for good') }}</button>
       <button class="button" @click="isAsking = false">{{ t('取消', 'Cancel') }}</button>
     </div>
-    <p v-if="failure" class="desk-mistake" role="alert">{{ failure }}</p>
+    <p v-if="failure" class="ui-mistake" role="alert">{{ failure }}</p>
   </NoticeBar>
   <button v-else class="button" @click="isAsking = true">{{ label }}</button>
 </template>

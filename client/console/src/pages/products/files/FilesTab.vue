@@ -4,7 +4,7 @@ import { LoadState, may, portal, PowerNotice, t, useLoad } from '../../../frame'
 import { loadHosts } from '../../../shared/downloads/reach';
 import { canDeliver, loadArrangement } from '../../../shared/selling/delivery';
 import NodeNotice from '../../../shared/selling/NodeNotice.vue';
-import HostShelf from './HostShelf.vue';
+import HostStorage from './HostStorage.vue';
 
 const found = useLoad(async () => {
   const [{ host, hosted }, offers] = await Promise.all([loadArrangement(), loadHosts()]);
@@ -19,7 +19,7 @@ const found = useLoad(async () => {
     <LoadState v-else :of="found">
       <template v-if="found.data">
         <p v-if="!found.data.host">{{ t('目前没有代存方代贵方交付。', 'No host delivers for you now.') }}</p>
-        <HostShelf
+        <HostStorage
           v-for="host in found.data.hosts"
           :key="host"
           :host="host"

@@ -6,7 +6,7 @@ import { AssetName, get, link, may, sizeText, t, useLoad, visible } from '../../
 import DownloadButton from '../../../shared/downloads/DownloadButton.vue';
 import { editionsPath } from '../../../shared/records/editions';
 import { RECORDS_MAX } from '../../../shared/records/records';
-import { removeHosted, shelfPath, type HostedFile } from '../../../shared/selling/host';
+import { removeHosted, storagePath, type HostedFile } from '../../../shared/selling/host';
 import DeleteButton from './DeleteButton.vue';
 
 const STEP = 10;
@@ -44,7 +44,7 @@ function titleOf({ kind }: HostedFile, edition?: api.Edition): string {
 
 const sourceOf = ({ content }: HostedFile, named?: api.Edition) => ({
   ...{ seller: host, asset, content, named },
-  target: shelfPath('files', asset, content),
+  target: storagePath('files', asset, content),
 });
 
 const warning = () =>

@@ -19,7 +19,7 @@ import { checkRoom } from '../../../shared/selling/host';
 import { keepPlan } from '../../../shared/selling/plan';
 import { planOf, termFields } from '../../../shared/selling/terms';
 import { requireNewIdentifier } from './identifier';
-import { loadChosenShelf, loadDeliveryOperations, outletFields, type Outlets } from './outlets';
+import { loadChosenStorage, loadDeliveryOperations, outletFields, type Outlets } from './outlets';
 import { isDesensitised, loadPreview, obstaclesIn, previewQuery, productRegistration } from './product';
 import ProductPreview from './ProductPreview.vue';
 import RegisteredNotice from './RegisteredNotice.vue';
@@ -45,7 +45,7 @@ const inspected = new ChosenFile({
 const suggest = makeSuggester(inspected);
 const shown = shallowRef<{ answers: Answers }>();
 const registered = shallowRef<string>();
-const shelf = useLoad(() => loadChosenShelf(shown.value?.answers));
+const storage = useLoad(() => loadChosenStorage(shown.value?.answers));
 const preview = useLoad(async () => {
   const query = shown.value && previewQuery(shown.value.answers);
   return query?.from ? loadPreview(query) : undefined;
@@ -98,7 +98,7 @@ function fields(): Field[] {
     ...terms,
     { ...historyField(), asked: ({ updates }) => isSeries(updates) },
     { ...audienceField(), asked: () => preview.data?.access === 'PUBLIC' },
-    ...outletFields(outlets, (_, answers = {}) => checkRoom(shelf.data, answers.content, inspected.file?.size)),
+    ...outletFields(outlets, (_, answers = {}) => checkRoom(storage.data, answers.content, inspected.file?.size)),
   ]);
 }
 
@@ -158,7 +158,7 @@ async function finish({ subject }: { subject: string }, answers: Answers) {
           :preview="preview.data"
           :obstacles="obstaclesIn(preview.data, shown.answers)"
         />
-        <p v-else-if="preview.error" class="wide desk-mistake">{{ errorText(preview.error) }}</p>
+        <p v-else-if="preview.error" class="wide ui-mistake">{{ errorText(preview.error) }}</p>
       </template>
     </ActionForm>
   </section>

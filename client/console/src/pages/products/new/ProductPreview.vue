@@ -15,7 +15,7 @@ const papers = computed(() =>
 
 <template>
   <div class="stack" data-test="preview">
-    <h2 class="desk-section">{{ t('分成与所需材料', 'Shares and papers') }}</h2>
+    <h2 class="ui-section">{{ t('分成与所需材料', 'Shares and papers') }}</h2>
     <dl class="facts">
       <template v-for="(share, owner) in preview.dues" :key="owner">
         <dt><PartyName :id="String(owner)" /></dt>

@@ -22,7 +22,7 @@ import {
 import { leaveHandover } from '../../../shared/selling/handover';
 import { checkRoom, quotaText } from '../../../shared/selling/host';
 import { requireNewIdentifier } from './identifier';
-import { loadChosenShelf, loadDeliveryOperations, outletFields, type Outlets } from './outlets';
+import { loadChosenStorage, loadDeliveryOperations, outletFields, type Outlets } from './outlets';
 import RegisteredNotice from './RegisteredNotice.vue';
 import { fileHint, withFolding } from './sale-fields';
 
@@ -36,7 +36,7 @@ const suggest = makeSuggester(inspected);
 const file = shallowRef<File>();
 const live = shallowRef<Answers>();
 const registered = shallowRef<string>();
-const shelf = useLoad(() => loadChosenShelf(live.value));
+const storage = useLoad(() => loadChosenStorage(live.value));
 let entrusting: EntrustingTerms | undefined;
 let delivery: Awaited<ReturnType<typeof loadDeliveryOperations>>;
 
@@ -58,7 +58,7 @@ function fields(): Field[] {
   const all = [
     ...registrationFields(registrant, inspected).filter(({ name }) => name !== 'openness'),
     ...(entrusts ? entrustingFields() : provisionFields()),
-    ...outletFields(outlets, (_, answers = {}) => checkRoom(shelf.data, answers.content, file.value?.size)),
+    ...outletFields(outlets, (_, answers = {}) => checkRoom(storage.data, answers.content, file.value?.size)),
   ];
   return withFolding(all.map((field) => ({ ...field, ...changes[field.name] })));
 }
@@ -99,7 +99,7 @@ function finish({ subject }: { subject: string }, { content }: Answers) {
   <section class="card">
     <ActionForm :form="form()" @file="takeFile" @sent="finish">
       <template #host
-        ><p v-if="shelf.data" class="desk-hint">{{ quotaText(shelf.data) }}</p></template
+        ><p v-if="storage.data" class="ui-hint">{{ quotaText(storage.data) }}</p></template
       >
     </ActionForm>
   </section>

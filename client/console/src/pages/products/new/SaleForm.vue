@@ -34,7 +34,7 @@ import { checkRoom, quotaText } from '../../../shared/selling/host';
 import { keepPlan } from '../../../shared/selling/plan';
 import { planOf } from '../../../shared/selling/terms';
 import { requireNewIdentifier } from './identifier';
-import { loadChosenShelf, loadDeliveryOperations, type Outlets } from './outlets';
+import { loadChosenStorage, loadDeliveryOperations, type Outlets } from './outlets';
 import RegisteredNotice from './RegisteredNotice.vue';
 import { isForSale, isJoint, saleFields } from './sale-fields';
 import { publicFileName } from '../../../shared/inspection/hidden-names';
@@ -52,8 +52,8 @@ const registered = shallowRef<string>();
 const draft = shallowRef<string>();
 let delivery: Awaited<ReturnType<typeof loadDeliveryOperations>>;
 
-const shelf = useLoad(() => loadChosenShelf(live.value));
-const checkHost = (_: string, answers: Answers = {}) => checkRoom(shelf.data, answers.content, file.value?.size);
+const storage = useLoad(() => loadChosenStorage(live.value));
+const checkHost = (_: string, answers: Answers = {}) => checkRoom(storage.data, answers.content, file.value?.size);
 
 const sample = useLoad(async () => {
   const { sample: choice, content } = live.value ?? {};
@@ -146,8 +146,8 @@ async function finish({ subject, isDraft }: { subject: string; isDraft: boolean 
         <SampleTable v-if="sample.data" :rows="sample.data.rows" />
       </template>
       <template #host>
-        <p v-if="shelf.data" class="desk-hint">{{ quotaText(shelf.data) }}</p>
-        <p v-else-if="shelf.error" class="desk-hint">{{ errorText(shelf.error) }}</p>
+        <p v-if="storage.data" class="ui-hint">{{ quotaText(storage.data) }}</p>
+        <p v-else-if="storage.error" class="ui-hint">{{ errorText(storage.error) }}</p>
       </template>
     </ActionForm>
   </section>

@@ -6,9 +6,9 @@ import { myId } from '../../../shared/records/records';
 
 /** Whoever brings next month's file needs a way on, and the ledger would only refuse. */
 export async function requireNewIdentifier(registration: wire.Operation, registered: Ref<string | undefined>) {
-  const trial = { sender: myId(), operations: [registration] };
+  const dryRun = { sender: myId(), operations: [registration] };
   // The signing dialogue explains every other failure.
-  const tried = await post<api.DryRun>('/v1/transactions:dry-run', trial).catch(() => undefined);
+  const tried = await post<api.DryRun>('/v1/transactions:dry-run', dryRun).catch(() => undefined);
   const refusal = tried?.receipt.results.find(({ code }) => code === 'DUPLICATE_DATASET');
   registered.value = refusal?.facts?.find(({ name }) => name === 'asset')?.value;
   if (registered.value)

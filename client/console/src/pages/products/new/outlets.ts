@@ -4,7 +4,7 @@ import { t } from '../../../frame';
 import type { Host } from '../../../shared/downloads/reach';
 import type { Answers, Field } from '../../../shared/forms/form';
 import { canDeliver, isOwnConsole, loadArrangement, loadHostsFor } from '../../../shared/selling/delivery';
-import { loadShelf, type Shelf } from '../../../shared/selling/host';
+import { loadStorage, type HostedStorage } from '../../../shared/selling/host';
 import { hostField, hostOperations } from '../../../shared/selling/hosting';
 import { startService } from '../../../shared/selling/local';
 import { addressField, loadPublication } from '../../../shared/selling/own-service';
@@ -36,9 +36,9 @@ const mayBeHosted = (answers: Answers) =>
 export const hostIn = (answers: Answers = {}) =>
   answers.host && answers.host !== NO_HOST && mayBeHosted(answers) ? answers.host : undefined;
 
-export async function loadChosenShelf(answers?: Answers): Promise<Shelf | undefined> {
+export async function loadChosenStorage(answers?: Answers): Promise<HostedStorage | undefined> {
   const host = hostIn(answers);
-  return host ? loadShelf(host) : undefined;
+  return host ? loadStorage(host) : undefined;
 }
 
 /** What the seller signs so that the file gets delivered. Nothing if this page cannot deliver it. */

@@ -13,7 +13,7 @@ const add = (chosen: File[]) =>
 
 <template>
   <h3>{{ t('数据文件', 'The files') }}</h3>
-  <div class="desk-form">
+  <div class="ui-form">
     <label v-for="column in columnsFor(entrusts)" :key="column"
       >{{ t(PROVISION_HEADINGS[column][0], PROVISION_HEADINGS[column][1]) }}
       <select v-model="columns[column]" class="input">

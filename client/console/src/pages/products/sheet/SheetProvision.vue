@@ -106,7 +106,7 @@ const termsForm = (): Form => ({
 <template>
   <fieldset class="card stack" :disabled="busy" data-test="provision">
     <h2>{{ entrusts ? t('4. 授权条件', '4. State your terms') : t('4. 提供文件', '4. Provide the files') }}</h2>
-    <div class="desk-form">
+    <div class="ui-form">
       <label v-if="outlets.data?.hosts.length" class="wide"
         >{{ t('代存方', 'Host') }}
         <select v-model="host" class="input">
@@ -145,7 +145,7 @@ const termsForm = (): Form => ({
               <a :href="link('product', entry.asset)" translate="no">{{ visible(entry.title) }}</a>
             </td>
             <td>
-              <span v-if="mistake" class="desk-mistake">{{ mistake }}</span>
+              <span v-if="mistake" class="ui-mistake">{{ mistake }}</span>
               <span v-else-if="way" class="badge" :class="{ good: isStored }">{{ wayName(way) }}</span>
             </td>
           </tr>

@@ -7,7 +7,7 @@ import type { Receipt } from '../../../frame/signing/transact';
 import { myId } from '../../../shared/records/records';
 import type { Entry } from './entries';
 
-const BATCH_ENTRIES_MAX = 100; // A node runs heavier trials one at a time.
+const BATCH_ENTRIES_MAX = 100; // A node runs heavier dry runs one at a time.
 const BATCH_CHARACTERS_MAX = 200_000;
 const RETRIES_MAX = 30;
 const RETRY_MS = 1000;
@@ -46,15 +46,15 @@ function record(entry: Entry, result: Receipt['results'][number], passed: Entry[
 
 /** Marks the entries whose dataset an earlier release registered under another identifier. */
 async function* recognise(entries: Entry[]): AsyncGenerator<number> {
-  const trials = entries.flatMap((entry) =>
-    entry.earlier.map((operation) => ({ entry, trial: { ...entry, operation } })),
+  const dryRuns = entries.flatMap((entry) =>
+    entry.earlier.map((operation) => ({ entry, dryRun: { ...entry, operation } })),
   );
   yield* send(
-    trials.map(({ trial }) => trial),
+    dryRuns.map(({ dryRun }) => dryRun),
     'ready',
   );
-  for (const { entry, trial } of trials)
-    if (trial.state === 'known' && trial.result) record(entry, trial.result, 'known');
+  for (const { entry, dryRun } of dryRuns)
+    if (dryRun.state === 'known' && dryRun.result) record(entry, dryRun.result, 'known');
 }
 
 /** Takes unchecked entries to `ready`, or ready ones to `registered`. Yields the fraction done before each batch. */

@@ -99,7 +99,7 @@ const admission = useLoad(
         <summary>
           {{ t('这是共用电脑，或我将担任管理员', 'I share this computer, or will be an administrator') }}
         </summary>
-        <form class="desk-form" @submit.prevent="attempt(makeFile)">
+        <form class="ui-form" @submit.prevent="attempt(makeFile)">
           <p class="wide muted">
             {{
               t(

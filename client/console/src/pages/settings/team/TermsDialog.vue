@@ -83,7 +83,7 @@ async function submit() {
     :close-on-click-modal="false"
     @close="emit('close')"
   >
-    <form class="desk-form" @submit.prevent="attempt(submit)">
+    <form class="ui-form" @submit.prevent="attempt(submit)">
       <p v-if="editing.note" class="wide">{{ editing.note }}</p>
       <LabelledInput
         v-model.trim="answers.label"
@@ -110,7 +110,7 @@ async function submit() {
         :mistake="mistakes.code"
       />
       <fieldset class="wide">
-        <legend class="desk-label">{{ t('权限', 'Powers') }}</legend>
+        <legend class="ui-label">{{ t('权限', 'Powers') }}</legend>
         <label v-for="power in offered" :key="power" class="row power">
           <input v-model="answers.powers" type="checkbox" :value="power" :disabled="power === 'read'" />
           {{ capital(powerName(power)) }} <span class="muted">{{ meanings[power] }}</span>

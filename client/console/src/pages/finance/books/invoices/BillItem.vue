@@ -17,7 +17,7 @@ const sum = (amount?: string) => money(amount, bill.currency);
 </script>
 
 <template>
-  <li class="card desk-item">
+  <li class="card ui-item">
     <div>
       <h2>
         <PartyName :id="issues ? bill.customer : bill.issuer" />
@@ -27,7 +27,7 @@ const sum = (amount?: string) => money(amount, bill.currency);
           t(bill.status_zh ?? '', word(bill.status))
         }}</span>
       </h2>
-      <p class="desk-facts">
+      <p class="ui-facts">
         <span>{{ monthName(bill.month) }}</span>
         <span v-if="code"
           >{{ t('统一社会信用代码', 'Credit code') }} <span class="code">{{ code }}</span></span
@@ -48,7 +48,7 @@ const sum = (amount?: string) => money(amount, bill.currency);
         <strong v-if="bill.status === 'partial'">{{ t('尚缺', 'Still missing') }} {{ sum(bill.missing) }}</strong>
       </p>
     </div>
-    <strong class="desk-price">{{ sum(bill.total) }}</strong>
+    <strong class="ui-price">{{ sum(bill.total) }}</strong>
     <div v-for="one in bill.recorded" :key="one.number" class="row wide">
       <span
         >{{ t('发票号码', 'Number') }} <span class="code">{{ one.number }}</span> · {{ sum(one.total) }}</span
@@ -61,7 +61,7 @@ const sum = (amount?: string) => money(amount, bill.currency);
     </div>
     <details v-if="bill.sales.length" class="wide" @toggle="shown = SALES_PER_STEP">
       <summary>{{ t(`明细（${count(bill.sales.length)} 笔）`, `Items (${count(bill.sales.length)})`) }}</summary>
-      <div v-for="(item, index) in bill.sales.slice(0, shown)" :key="index" class="desk-facts sale">
+      <div v-for="(item, index) in bill.sales.slice(0, shown)" :key="index" class="ui-facts sale">
         <span>{{ isoDay(item.time) }}</span>
         <a :href="keyOfSale(item.sale) && recordLink(keyOfSale(item.sale)!)">{{ entryName(item) }}</a>
         <AssetName :code="item.asset" />

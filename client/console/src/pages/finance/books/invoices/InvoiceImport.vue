@@ -88,10 +88,10 @@ async function record(file: File) {
     </p>
     <p v-for="warning in counts.warnings.slice(0, FAULTS_SHOWN)" :key="warning">{{ warning }}</p>
   </NoticeBar>
-  <p v-if="columns?.used.length" class="desk-hint">
+  <p v-if="columns?.used.length" class="ui-hint">
     {{ t('使用的列：', 'Columns used: ') }}<span translate="no">{{ listed(columns.used) }}</span>
   </p>
-  <p v-if="columns?.unused.length" class="desk-hint">
+  <p v-if="columns?.unused.length" class="ui-hint">
     {{ t('未使用的列：', 'Columns not used: ') }}<span translate="no">{{ listed(columns.unused) }}</span>
   </p>
 </template>

@@ -43,7 +43,7 @@ const actions = computed(() => [
       </select>
       <ActionButtons :actions="actions" />
     </div>
-    <p class="desk-hint">
+    <p class="ui-hint">
       {{
         t(
           '发票由税务系统开具，这里只列出应开金额和开票方登记的号码。款项付给卖方后才需开票；卖方退款须开红字发票。',
@@ -62,11 +62,11 @@ const actions = computed(() => [
       </label>
     </NoticeBar>
     <LoadState :of="book">
-      <p v-if="!bills.length" class="card desk-empty">
+      <p v-if="!bills.length" class="card ui-empty">
         {{ t('此期间没有需开票的业务。', 'No invoice is due for this period.') }}
       </p>
       <div v-else :aria-busy="book.loading">
-        <ul class="desk-list">
+        <ul class="ui-list">
           <BillItem v-for="bill in bills.slice(0, shown)" :key="bill.key" :bill="bill" :issues="issues" />
         </ul>
       </div>
