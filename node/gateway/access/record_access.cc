@@ -11,7 +11,7 @@
 #include "ledger/model/state_keys.h"
 #include "ledger/model/state_record.h"
 #include "node/gateway/access/asset_access.h"
-#include "node/gateway/access/bank_records.h"
+#include "node/gateway/access/bank_access.h"
 #include "node/gateway/access/statement_access.h"
 #include "node/index/subjects.h"
 

@@ -13,6 +13,7 @@
 #include "ledger/codec/json_format.h"
 #include "ledger/model/asset_code.h"
 #include "ledger/model/state_keys.h"
+#include "node/gateway/access/market_access.h"
 #include "node/gateway/catalogue/search_page.h"
 #include "node/gateway/views/assets/effective_status.h"
 #include "node/gateway/views/assets/provision_view.h"

@@ -8,9 +8,6 @@
 
 namespace sanquan::node {
 
-// Whether the viewer may read who made the stop and why: its parties, its supervisors and those who decide on it.
-bool sees_stop(const StateSnapshot& state, const contracts::Stop& stop, const Viewer& viewer);
-
 boost::json::object stop_json(const StateSnapshot& state, const contracts::Context& context,
                               const contracts::Stop& stop, const Viewer& viewer);
 

@@ -12,7 +12,6 @@
 #include "ledger/model/escrow_keys.h"
 #include "node/gateway/views/market/open_end.h"
 #include "node/reports/remedies.h"
-#include "node/reports/tasks.h"
 
 namespace sanquan::node {
 namespace {
@@ -67,17 +66,6 @@ boost::json::object hearing_json(const ReadView& view, const contracts::Context&
 }
 
 }  // namespace
-
-bool hears_dispute(const StateSnapshot& state, const wire::OrderRecord& order,
-                   const MaybeViewer& viewer) {
-    if (!viewer ||
-        (order.complaint().empty() && !contracts::exists(*state.view, keys::dispute(order.id())))) {
-        return false;
-    }
-    return names(contracts::dispute_of(*state.view, order), viewer->organisation) ||
-           (has_role(state, viewer->organisation, wire::LEADING_GROUP) &&
-            reports::leading_group_hears(*state.view, order));
-}
 
 void add_hearing(const ReadView& view, const contracts::Context& now,
                  const wire::OrderRecord& order, boost::json::object& body) {

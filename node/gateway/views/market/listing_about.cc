@@ -19,11 +19,11 @@
 #include "ledger/codec/state_party.pb.h"
 #include "ledger/model/delivery_keys.h"
 #include "ledger/model/state_keys.h"
+#include "node/gateway/access/market_access.h"
 #include "node/gateway/views/assets/series_view.h"
 #include "node/gateway/views/market/holding_view.h"
 #include "node/index/catalogue_entry.h"
 #include "node/reports/figures.h"
-#include "node/reports/public_listing.h"
 #include "node/reports/stock_duties.h"
 
 namespace sanquan::node {
@@ -55,11 +55,6 @@ void add_listing_vat(const ReadView& view, const wire::ListingRecord& listing,
 }
 
 }  // namespace
-
-bool is_public_listing(const StateSnapshot& state, const wire::ListingRecord& listing) {
-    return reports::publicity_of(*state.view, state.time, listing)
-        .is_public(reports::has_public_listings(*state.view, state.height.next()), state.time);
-}
 
 boost::json::object listing_about(const StateSnapshot& state, const Chain& chain,
                                   const wire::ListingRecord& listing, const MaybeViewer& viewer,

@@ -9,9 +9,6 @@
 
 namespace sanquan::node {
 
-// Whether visitors find the listing in the shop.
-bool is_public_listing(const StateSnapshot& state, const wire::ListingRecord& listing);
-
 // The asset's title, description, format and fingerprint, the seller's name, whether the file can be downloaded,
 // whether the listing is public, and its plan, series and successor. `clock` says whether an edition is overdue.
 boost::json::object listing_about(const StateSnapshot& state, const Chain& chain,

@@ -8,8 +8,7 @@
 #include "ledger/base/result.h"
 #include "ledger/codec/state_party.pb.h"
 #include "ledger/state/read_view.h"
-#include "node/gateway/access/key_shape.h"
-#include "node/gateway/access/viewer.h"
+#include "node/ledger_service.h"
 
 namespace sanquan::node {
 
@@ -24,8 +23,5 @@ Result<std::string> cursor_before_day(const ReadView& state, const Bytes& prefix
 // Adds `credits`: for each drafted operation, the credit that it corrects, or null. The second office cannot read the bank's lines.
 void add_corrected_credits(const StateSnapshot& state, const wire::DraftRecord& draft,
                            boost::json::object& shown);
-
-// Whether the record belongs to a dismissed bank's account, and the viewer is a bank that succeeds it.
-bool is_inherited_record(const StateSnapshot& state, const KeyShape& shape, const Viewer& viewer);
 
 }  // namespace sanquan::node
