@@ -7,11 +7,11 @@
 #include "contracts/core/checks.h"
 #include "contracts/core/explain.h"
 #include "contracts/core/records.h"
+#include "contracts/earlier_rules/access/before_4_open_file.h"
 #include "contracts/gate/former_seller.h"
 #include "contracts/gate/gate.h"
 #include "contracts/market/listings/sealed_offer.h"
 #include "contracts/policy/provision.h"
-#include "contracts/policy/withdrawn_content.h"
 #include "contracts/rights/asset_rules.h"
 #include "contracts/rights/content/content_verdicts.h"
 #include "contracts/rights/revenue/price_waivers.h"
@@ -19,11 +19,6 @@
 
 namespace sanquan::contracts::questions {
 namespace {
-
-Verdict may_publish_before_4(const ReadView& view, const Context& now, const AccessTerms& terms) {
-    SANQUAN_TRY_PASS(tradable(view, now, terms.asset, {}));
-    return require_not_withdrawn(view, now, terms.asset, terms.fingerprint);
-}
 
 Verdict check_open_file(const ReadView& view, const Context& now, const AccessTerms& terms,
                         const std::string& server, Way way) {

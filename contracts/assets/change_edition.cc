@@ -12,6 +12,7 @@
 #include "contracts/core/explain.h"
 #include "contracts/core/operations.h"
 #include "contracts/core/records.h"
+#include "contracts/earlier_rules/assets/before_5_appeal.h"
 #include "contracts/policy/stand_ins.h"
 #include "contracts/policy/stop_cases.h"
 #include "contracts/rights/asset_records.h"
@@ -120,20 +121,11 @@ std::optional<Stop> stop_of_edition(const ReadView& view, const Context& context
 
 Verdict check_edition_appeal(const ReadView& view, const Context& context,
                              const wire::EditionRecord& edition) {
-    if (context.has(Change::kEditionStopsAreStops)) {
-        const auto stop = stop_of_edition(view, context, edition);
-        return stop ? check_stop_appeal(view, context, *stop) : wrong_edition_status(edition);
+    if (!context.has(Change::kEditionStopsAreStops)) {
+        return check_edition_appeal_before_5(view, context, edition);
     }
-    if (!owns_edition(view, context, edition)) {
-        return refuse(Code::kNotOwner,
-                      {fact("organisation", context.sender), fact("asset", edition.asset())});
-    }
-    if (edition.status() != wire::EDITION_STOPPED || edition.stop().appealed_ms() != 0) {
-        return wrong_edition_status(edition);
-    }
-    return series_of(view, edition.asset())->appealed_size() < kAppealedEditionsMax
-               ? kPass
-               : refuse(Code::kEditionsWaiting, {fact("asset", edition.asset())});
+    const auto stop = stop_of_edition(view, context, edition);
+    return stop ? check_stop_appeal(view, context, *stop) : wrong_edition_status(edition);
 }
 
 // An office speaks for itself. The leading group, and whoever stands in, speaks for all.

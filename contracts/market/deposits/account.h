@@ -14,14 +14,14 @@
 // The seller and the other payees earn 80 fen, and 40 return to the buyer without a complaint. The
 // earned total is rounded down, so a price of 100 would earn 66 and return 34.
 //
-// An order of rules version 5 has no inspection weeks. A period earns as soon as its edition
-// appears in the order's span, and the account ends with the licence.
+// An order of rules version 5 earns differently (earlier_rules/market/before_6_account.h).
 //
 // account_payouts.h moves the money, and delivery/included_editions.h decides access. Every order
 // that is passed here must be settled and have a span.
 #pragma once
 
 #include <cstdint>
+#include <map>
 
 #include "contracts/core/contract.h"
 #include "contracts/rights/stops/stops.h"
@@ -39,6 +39,15 @@ inline Amount excess_of(Amount amount, Amount other) {
     return amount.minus(other).value_or(Amount());
 }
 
+// Returns the dates from the beginning of the period to that of the next.
+Span dates_of_period(const wire::Calendar& calendar, std::uint64_t period);
+
+// Returns for how long the two spans overlap.
+std::uint64_t common_ms(Span one, Span other);
+
+// Returns the dates that the price pays for. They last as long as the order's span.
+Span dates_paid_for(const wire::OrderAccountRecord& account);
+
 // The dates of the owed periods, of which the first and the last may be owed only in part. Empty without a calendar.
 Span owed_dates(const wire::OrderAccountRecord& account);
 
@@ -50,6 +59,13 @@ TimeMs late_editions_end(const ReadView& view, const Context& context,
 // The beginning of the stop that runs now, or ran when the deposit closed; kUntilDecided without one. Later editions earn nothing.
 TimeMs obtainable_before(const ReadView& view, const Context& context,
                          const wire::OrderRecord& order);
+
+// For each period, the milliseconds that it stands for.
+struct PeriodTally {
+    std::map<std::uint64_t, std::uint64_t> obtained = {};
+    std::map<std::uint64_t, std::uint64_t> waiting = {};  // for an office, so they are not missed
+    bool is_over = false;
+};
 
 struct Reckoning {
     Amount earned;
@@ -70,13 +86,5 @@ Amount seen_price(const ReadView& view, const Context& context, const wire::Orde
 
 // When nothing more can earn; kUntilDecided while an edition waits for an office.
 TimeMs weeks_end(const ReadView& view, const Context& context, const wire::OrderRecord& order);
-
-// Returns how long the release of money waits, for an order of rules version 5. That is a quarter
-// of a month if, in that time before `moment`, periods earned at more than twice the usual pace.
-// Otherwise it is 0.
-// SECURITY: the seller of an abandoned series could otherwise fill every period with junk, and draw
-// the money before the buyer has looked.
-std::uint64_t time_to_look_ms(const ReadView& view, const Context& context,
-                              const wire::OrderRecord& order, TimeMs moment);
 
 }  // namespace sanquan::contracts

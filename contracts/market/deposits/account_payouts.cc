@@ -8,6 +8,7 @@
 #include "contracts/core/explain.h"
 #include "contracts/core/records.h"
 #include "contracts/core/rules.h"
+#include "contracts/earlier_rules/market/before_6_account.h"
 #include "contracts/market/deposits/account.h"
 #include "contracts/market/deposits/deposit_payouts.h"
 #include "contracts/market/deposits/escrow.h"
@@ -50,8 +51,9 @@ Amount released_now(const ReadView& view, const Context& context, const wire::Or
     if (deposit_status(view, order.id()) == wire::DEPOSIT_DISPUTED) {
         return amount_of(find_account(view, order.id())->released());
     }
-    const std::uint64_t look =
-        follows_dates(view, order.id()) ? 0 : time_to_look_ms(view, context, order, context.time);
+    const std::uint64_t look = follows_dates(view, order.id())
+                                   ? 0
+                                   : time_to_look_ms_before_6(view, context, order, context.time);
     const TimeMs seen{context.time.value - std::min(context.time.value, look)};
     return released_by(view, context, order, std::min(seen, licence_lost_at(view, context, order)),
                        parameter(view, context, Parameter::kSubscriptionMonthMs));

@@ -9,6 +9,7 @@
 #include "contracts/core/records.h"
 #include "contracts/core/rules.h"
 #include "contracts/core/working_days.h"
+#include "contracts/earlier_rules/market/before_6_account.h"
 #include "contracts/market/deposits/account.h"
 #include "contracts/market/deposits/account_payouts.h"
 #include "contracts/market/deposits/deposit_payouts.h"
@@ -183,31 +184,6 @@ void end_refunded_licence(Overlay& overlay, const Context& context,
     move_renewals_forward(overlay, context, order);
 }
 
-// The buyer pays for the editions that appeared during its complaint, so a licence that expired
-// meanwhile reopens for their download. If a stop still blocks them, the complaint's time is added
-// to that stop, so that they earn only when it ends.
-void reopen_for_paused_editions(Overlay& overlay, const Context& context,
-                                const wire::OrderRecord& order) {
-    constexpr std::uint64_t kLastDownloadsMs = 3ULL * 86'400'000;
-    const std::uint64_t complained = complained_at(overlay, order).value;
-    const std::uint64_t ends = deposit_term_end(overlay, context, order).value;
-    const auto account = find_account(overlay, order.id());
-    if (complained >= std::min(ends, account->until_ms())) {
-        return;
-    }
-    if (const TimeMs stopped = obtainable_before(overlay, context, order);
-        account->has_calendar() && complained < stopped.value && stopped <= context.time) {
-        note_past_stop(overlay, keys::grant(order.usage_grant()),
-                       {complained + 1, context.time.value});
-        note_settlement(overlay, context, order.usage_grant());
-    }
-    if (ends <= context.time.value) {
-        const TimeMs until{context.time.value + std::min(kLastDownloadsMs, ends - complained)};
-        note_past_stop(overlay, keys::grant(order.usage_grant()),
-                       {ends - 1, reach_working_day(overlay, context, until).value});
-    }
-}
-
 // Both functions move the money for settle_deposit, and say whether the licence ends with that.
 bool settle_by_account(Overlay& overlay, const Context& context, const wire::OrderRecord& order,
                        wire::DepositRecord& deposit, std::uint32_t refund_basis_points,
@@ -218,7 +194,7 @@ bool settle_by_account(Overlay& overlay, const Context& context, const wire::Ord
         if (follows_dates(overlay, order.id())) {
             postpone_weeks(overlay, context, order, complained_at(overlay, order));
         } else if (refund_basis_points == 0) {
-            reopen_for_paused_editions(overlay, context, order);
+            reopen_for_paused_editions_before_6(overlay, context, order);
         }
         return ends_early;
     }
@@ -418,7 +394,7 @@ TimeMs deposit_complaints_end(const ReadView& view, const Context& context,
         return after_last_week(view, context, order, ends);
     }
     const std::uint64_t look =
-        has_span(view, order.id()) ? time_to_look_ms(view, context, order, ends) : 0;
+        has_span(view, order.id()) ? time_to_look_ms_before_6(view, context, order, ends) : 0;
     return reach_working_day(view, context, TimeMs{ends.value + look});
 }
 

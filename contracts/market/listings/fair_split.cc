@@ -6,6 +6,7 @@
 #include "contracts/core/checks.h"
 #include "contracts/core/explain.h"
 #include "contracts/core/records.h"
+#include "contracts/earlier_rules/market/before_2_split.h"
 #include "contracts/market/ownership/ownership_orders.h"
 #include "contracts/odrl/odrl.h"
 #include "contracts/rights/revenue/dues.h"
@@ -36,19 +37,6 @@ wire::Split written_split(const wire::ListingRecord& listing) {
     *split.mutable_shares() = listing.terms().split();
     split.set_seller(listing.seller());
     return split;
-}
-
-// Under rules version 1, rounding favours nobody.
-Parts parts_under_rules_1(Amount price, wire::Split split) {
-    const Shares written = split.shares();
-    for (wire::SplitShare& share : *split.mutable_shares()) {
-        share.set_part(wire::SERVICE_FEE);
-    }
-    Parts parts = divide(price, split);
-    for (int i = 0; i < written.size(); ++i) {
-        parts[static_cast<std::size_t>(i)].set_part(written[i].part());
-    }
-    return parts;
 }
 
 }  // namespace
@@ -104,7 +92,7 @@ Parts parts_of_order(const ReadView& view, const Context& context, const wire::O
     const auto listing = peek_existing<tables::Listing>(view, order.listing());
     const auto parts_by = [&](const wire::Split& split) {
         return context.has(Change::kOwnShares) ? divide(amount, split)
-                                               : parts_under_rules_1(amount, split);
+                                               : divide_before_2(amount, split);
     };
     const auto stored = peek<tables::ListingSplit>(view, listing->id());
     return stored ? parts_by(*stored) : parts_by(written_split(*listing));

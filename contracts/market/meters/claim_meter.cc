@@ -11,6 +11,7 @@
 #include "contracts/core/explain.h"
 #include "contracts/core/operations.h"
 #include "contracts/core/records.h"
+#include "contracts/earlier_rules/market/before_4_meter.h"
 #include "contracts/market/deposits/escrow.h"
 #include "contracts/market/meters/meter_split.h"
 #include "contracts/market/meters/meters.h"
@@ -40,12 +41,6 @@ void note_claimed_calls(Overlay& overlay, const wire::MeterRecord& meter, std::u
         note_paid(usage, make_money(meter.deposit().currency(), paid));
     }
     store(overlay, key, usage);
-}
-
-// Rules version 3 pays the owners of the day.
-Payout payout_of_meter(const ReadView& view, const wire::MeterRecord& meter, Amount price) {
-    return payout_of(make_money(meter.deposit().currency(), price),
-                     grant_chain(view, meter.grant()), view);
 }
 
 // Otherwise the former owners, or the friend of a removed employee, could go on earning for as long as the buyer leaves the meter open.
@@ -82,12 +77,10 @@ Verdict ClaimMeterContract::check(const Preflighted<Operation>& stage, const Rea
                         claim.signature())) {
         return refuse(Code::kMeterSignature, {fact("signed_total", claim.total())});
     }
-    if (context.has(Change::kMetersKeepTheirSplit)) {
-        return require_timely_claim(view, meter, context.time);
+    if (!context.has(Change::kMetersKeepTheirSplit)) {
+        return check_claim_before_4(view, context, meter);
     }
-    // The owners may have changed since the opening, and their dues must still fit into a price.
-    return meter.has_deposit() ? check_payout(payout_of_meter(view, meter, Amount()), context, view)
-                               : kPass;
+    return require_timely_claim(view, meter, context.time);
 }
 
 Outcome ClaimMeterContract::apply(const Checked<Operation>& stage, Overlay& overlay) {
@@ -112,7 +105,7 @@ Outcome ClaimMeterContract::apply(const Checked<Operation>& stage, Overlay& over
                                : std::nullopt;
         const auto parts_of = [&](Amount sum) {
             return split ? by_payee(divide(sum, *split))
-                         : payout_parts(payout_of_meter(overlay, meter, sum), context, overlay);
+                         : meter_parts_before_4(overlay, context, meter, sum);
         };
         const std::vector<Fact> payees =
             pay_parts(overlay, currency,

@@ -5,6 +5,7 @@
 
 #include "contracts/core/explain.h"
 #include "contracts/core/records.h"
+#include "contracts/earlier_rules/market/before_6_renewal.h"
 #include "contracts/market/deposits/weeks.h"
 #include "contracts/market/market_rules.h"
 #include "contracts/market/orders/fixed_terms.h"
@@ -22,16 +23,10 @@ constexpr std::uint64_t kTermsAheadMax = 64;
 // The clock adds this time to what the order's records say.
 std::uint64_t stopped_so_far(const ReadView& view, const Context& context,
                              const wire::OrderRecord& order) {
-    if (context.has(Change::kDatesAndWeeks)) {
-        return regained_so_far(view, context, order);
+    if (!context.has(Change::kDatesAndWeeks)) {
+        return stopped_so_far_before_6(view, context, order);
     }
-    if (order.usage_grant().empty()) {
-        return 0;
-    }
-    const auto licence = peek_existing<tables::Grant>(view, order.usage_grant());
-    const std::uint64_t now = context.time.value;
-    return stopped_between(view, context, order.usage_grant(), *licence,
-                           {std::min(now, licence->valid_from_ms()), now});
+    return regained_so_far(view, context, order);
 }
 
 // Returns where the next licence begins.
