@@ -65,7 +65,7 @@ class Stub:
 
 
 def stub_text() -> str:
-    stub = Stub(runpy.run_path(str(ROOT / "tests/e2e/openapi.py"))["Document"]((ROOT / "docs/openapi.yaml").read_text("utf-8")).root)
+    stub = Stub(runpy.run_path(str(ROOT / "scripts/yaml_subset.py"))["read_yaml"]((ROOT / "docs/openapi.yaml").read_text("utf-8")))
     wire = "".join(path.read_text("utf-8") for path in HERE.glob("sanquan/wire/*.py"))
     for name, schema in stub.schemas.items():
         # The parts of operations keep their types, so that what was read can be sent again.

@@ -117,7 +117,7 @@ class Nights(unittest.TestCase):
 
     def test_nights_from_a_git_address(self) -> None:
         shutil.copytree(ROOT / "client/python", "sources/client/python")
-        for name in ("docs/openapi.yaml", "tests/e2e/openapi.py"):  # the build makes the answers' types with them
+        for name in ("docs/openapi.yaml", "scripts/yaml_subset.py"):  # the build makes the answers' types with them
             Path("sources", name).parent.mkdir(parents=True)
             shutil.copy(ROOT / name, Path("sources", name))
         for words in (["init"], ["add", "."], ["-c", "user.name=Test", "-c", "user.email=test@example.org", "commit", "-m", "Sources"]):

@@ -1,4 +1,4 @@
-"""docs/openapi.yaml as data: the part of YAML that it is written in, and the part of JSON Schema that it uses.
+"""docs/openapi.yaml as data, and the part of JSON Schema that it uses.
 
 Stricter than JSON Schema in one thing: an answer may hold no member that its schema does not name, so that the document
 says all. What the reader or the validator does not know is an error, never passed over.
@@ -6,133 +6,20 @@ says all. What the reader or the validator does not know is an error, never pass
 
 import json
 import re
+import runpy
+from pathlib import Path
 
-_KEY = re.compile(r'("(?:[^"\\]|\\.)*"|[^\s"{\[][^"]*?):(?: (.*))?$')
-_NUMBER = re.compile(r"-?(0|[1-9][0-9]*)$")
+read_yaml = runpy.run_path(str(Path(__file__).resolve().parents[2] / "scripts/yaml_subset.py"))["read_yaml"]
 _KNOWN = {"type", "required", "properties", "items", "additionalProperties", "enum", "pattern", "minItems", "maxItems",
           "minProperties", "maxProperties", "minimum", "maximum", "maxLength", "oneOf", "$ref", "patternProperties",
           "dependentRequired", "title", "description", "examples", "default", "format"}
-
-
-def _scalar(text):
-    text = text.strip()
-    if text.startswith('"'):
-        return json.loads(text)
-    if re.search(r": | #|^[`@%&*!>'?,-]", text):
-        raise ValueError(f"YAML needs quotation marks around: {text}")
-    words = {"true": True, "false": False, "null": None, "": None}
-    return words[text] if text in words else int(text) if _NUMBER.match(text) else text
-
-
-class _Flow:
-    """{...} and [...] in one line."""
-
-    def __init__(self, text):
-        self.text, self.at = text, 0
-
-    def value(self):
-        self._blanks()
-        if self.text[self.at] == "{":
-            return dict(self._items("}", self._pair))
-        if self.text[self.at] == "[":
-            return list(self._items("]", self.value))
-        return _scalar(self._word(",}]"))
-
-    def _pair(self):
-        key = _scalar(self._word(":"))
-        self.at += 1
-        return key, self.value()
-
-    def _items(self, end, item):
-        self.at += 1
-        self._blanks()
-        while self.text[self.at] != end:
-            yield item()
-            self._blanks()
-            if self.text[self.at] == ",":
-                self.at += 1
-                self._blanks()
-        self.at += 1
-
-    def _word(self, ends):
-        self._blanks()
-        begin = self.at
-        if self.text[begin] == '"':
-            self.at += len(re.match(r'"(?:[^"\\]|\\.)*"', self.text[begin:]).group(0))
-        else:
-            while self.text[self.at] not in ends:
-                self.at += 1
-        return self.text[begin:self.at]
-
-    def _blanks(self):
-        while self.text[self.at] == " ":
-            self.at += 1
-
-
-class _Block:
-    """Mappings, sequences and literal texts by their indentation."""
-
-    def __init__(self, text):
-        self.lines = text.split("\n")
-        self.at = 0
-
-    def _peek(self):
-        """(indentation, text) of the next line that says something, or None."""
-        while self.at < len(self.lines) and (not self.lines[self.at].strip() or self.lines[self.at].lstrip().startswith("#")):
-            self.at += 1
-        if self.at == len(self.lines):
-            return None
-        line = self.lines[self.at]
-        return len(line) - len(line.lstrip()), line.strip()
-
-    def value(self, indent):
-        found = self._peek()
-        return self._sequence(indent) if found and found[1].startswith("- ") else self._mapping(indent)
-
-    def _sequence(self, indent):
-        items = []
-        while (found := self._peek()) and found[0] == indent and found[1].startswith("- "):
-            rest = found[1][2:]
-            if rest[0] in "{[":
-                self.at += 1
-                items.append(_Flow(rest).value())
-            else:
-                self.lines[self.at] = " " * (indent + 2) + rest
-                items.append(self._mapping(indent + 2))
-        return items
-
-    def _mapping(self, indent):
-        found, mapping = self._peek(), {}
-        while found and found[0] == indent:
-            match = _KEY.match(found[1])
-            if not match:
-                raise ValueError(f"line {self.at + 1}: {found[1]}")
-            self.at += 1
-            mapping[str(_scalar(match.group(1)))] = self._member(indent, (match.group(2) or "").strip())
-            found = self._peek()
-        if found and found[0] > indent:
-            raise ValueError(f"line {self.at + 1}: unexpected indentation")
-        return mapping
-
-    def _member(self, indent, rest):
-        if rest == "|":
-            text = []
-            while self.at < len(self.lines) and (not self.lines[self.at].strip() or
-                                                 self.lines[self.at].startswith(" " * (indent + 1))):
-                text.append(self.lines[self.at].strip())
-                self.at += 1
-            return "\n".join(text)
-        if rest:
-            return _Flow(rest).value() if rest[0] in "{[" else _scalar(rest)
-        found = self._peek()
-        return self.value(found[0]) if found and found[0] > indent else None
 
 
 class Document:
     """The API document: its operations, and what is wrong with an answer."""
 
     def __init__(self, text):
-        self.root = _Block(text).value(0)
+        self.root = read_yaml(text)
 
     def resolve(self, node):
         while isinstance(node, dict) and "$ref" in node:
