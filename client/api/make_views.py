@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Writes the C++ views of docs/openapi.yaml and client/api/*.yaml into FOLDER/client/api. The build runs it.
+"""Writes the C++ views and requests of docs/openapi.yaml and client/api/*.yaml into FOLDER/client/api. The build runs it.
 
 Usage: make_views.py FOLDER
 """
@@ -9,6 +9,7 @@ import runpy
 import sys
 from pathlib import Path
 
+from request_code import defaults_definition, read_routes, request_declaration, request_definition
 from view_model import NODE_HEADER, Member, Model, Type
 
 ROOT = Path(__file__).resolve().parents[2]
@@ -115,12 +116,16 @@ def write(path: Path, includes: list[str], parts: list[str]) -> None:
 
 
 def main(folder: Path) -> None:
-    document = runpy.run_path(str(ROOT / "tests/e2e/openapi.py"))["Document"]
+    read_yaml = runpy.run_path(str(ROOT / "scripts/yaml_subset.py"))["read_yaml"]
     paths = {NODE_HEADER: ROOT / "docs/openapi.yaml", **{path.stem: path for path in sorted(ROOT.glob("client/api/*.yaml"))}}
-    headers = Model({header: document(path.read_text("utf-8")).root for header, path in paths.items()}).headers
+    documents = {header: read_yaml(path.read_text("utf-8")) for header, path in paths.items()}
+    headers = Model(documents).headers
     for header, kinds in headers.items():
         write(folder / f"{header}.h", ["view" if header == NODE_HEADER else NODE_HEADER], [declaration(kind) for kind in kinds])
     write(folder / "shapes.cc", list(headers), [definition(kind) for kinds in headers.values() for kind in kinds])
+    routes = read_routes(documents[NODE_HEADER], {kind.name for kind in headers[NODE_HEADER]})
+    write(folder / "requests.h", [NODE_HEADER, "request"], [request_declaration(route) for route in routes])
+    write(folder / "requests.cc", ["requests"], [*map(request_definition, routes), defaults_definition(routes)])
 
 
 if __name__ == "__main__":

@@ -2,10 +2,10 @@
 
 #include <algorithm>
 
+#include "client/api/requests.h"
 #include "client/bank/amending.h"
 #include "client/bank/values.h"
 #include "client/books/report_tables.h"
-#include "client/lib/ledger_client.h"
 #include "client/support/answer.h"
 #include "client/support/directory.h"
 #include "client/support/progress.h"
@@ -14,24 +14,16 @@
 namespace sanquan::bank {
 namespace {
 
-std::string records_target(const std::string& key) {
-    return "/v1/records?key=" + client::percent_encode(key);
-}
-
 // The records by their keys, without `dropped` at the start of each.
 template <typename Record>
-Result<std::map<std::string, Record>> load_records(const Clerk& clerk, const std::string& target,
+Result<std::map<std::string, Record>> load_records(const Clerk& clerk, api::ListRecords request,
                                                    std::string_view dropped = {},
                                                    std::string cursor = {}) {
     Progress progress(clerk.session,
                       clerk.session.say("records read from the ledger", "已读取账本记录"));
     std::map<std::string, Record> records;
     do {
-        SANQUAN_TRY_ASSIGN(
-            const auto page,
-            api::RecordPage::read(
-                clerk.ask(target + "&limit=500" +
-                          (cursor.empty() ? "" : "&cursor=" + client::percent_encode(cursor)))));
+        SANQUAN_TRY_ASSIGN(const auto page, request.limit(500).cursor(cursor).get(clerk.ask));
         for (const auto& entry : page.records()) {
             SANQUAN_TRY(
                 read_record(entry.record().json(), records[entry.key().erase(0, dropped.size())]));
@@ -47,19 +39,19 @@ Result<std::map<std::string, Record>> load_records(const Clerk& clerk, const std
 
 template <typename Record>
 Result<Record> load_one_record(const Clerk& clerk, const std::string& key) {
-    SANQUAN_TRY_ASSIGN(auto records, load_records<Record>(clerk, records_target(key)));
+    SANQUAN_TRY_ASSIGN(auto records, load_records<Record>(clerk, api::ListRecords(key)));
     if (records.empty()) {
         return fail(Code::kNotFound, key);
     }
     return std::move(records.begin()->second);
 }
 
-std::string table_target(const char* table, const Clerk& clerk, const std::string& currency) {
-    return records_target(fmt::format("{}/{}/{}/", table, currency, clerk.bank));
+api::ListRecords table_request(const char* table, const Clerk& clerk, const std::string& currency) {
+    return api::ListRecords(fmt::format("{}/{}/{}/", table, currency, clerk.bank));
 }
 
-Result<BookedLines> load_line_list(const Clerk& clerk, const std::string& target) {
-    SANQUAN_TRY_ASSIGN(auto records, load_records<wire::BankLineRecord>(clerk, target));
+Result<BookedLines> load_line_list(const Clerk& clerk, const api::ListRecords& request) {
+    SANQUAN_TRY_ASSIGN(auto records, load_records<wire::BankLineRecord>(clerk, request));
     BookedLines lines;
     for (auto& [key, line] : records) {
         lines.push_back(std::move(line));
@@ -71,7 +63,7 @@ Result<BookedLines> load_line_list(const Clerk& clerk, const std::string& target
 
 Result<wire::CustodyRecord> load_custody(const Clerk& clerk) {
     SANQUAN_TRY_ASSIGN(auto accounts,
-                       load_records<wire::CustodyRecord>(clerk, records_target("custody/")));
+                       load_records<wire::CustodyRecord>(clerk, api::ListRecords("custody/")));
     std::erase_if(accounts, [&](const auto& entry) {
         return entry.second.bank() != clerk.bank ||
                (!clerk.currency.empty() && entry.second.terms().currency() != clerk.currency);
@@ -109,9 +101,7 @@ Result<Customers> load_customers(const Clerk& clerk, const std::string& currency
                                  const std::string& member) {
     SANQUAN_TRY_ASSIGN(
         const auto answer,
-        api::Tables::read(
-            clerk.ask("/v1/reports/custody?top=0&currency=" + client::percent_encode(currency) +
-                      (member.empty() ? "" : "&party=" + client::percent_encode(member)))));
+        api::GetCustodyReport().top(0).currency(currency).party(member).get(clerk.ask));
     clerk.session.directory().learn(answer);
     SANQUAN_TRY_ASSIGN(const auto rows, books::read_table<api::CustomerRow>(answer, "members"));
     Customers customers;
@@ -140,8 +130,9 @@ Result<BookedLines> load_lines_from(const Clerk& clerk, const wire::CustodyRecor
     }
     SANQUAN_TRY_ASSIGN(
         BookedLines lines,
-        load_line_list(clerk, table_target("bank-line", clerk, head.terms().currency()) +
-                                  "&from_day=" + text_of_day(day)));
+        load_line_list(
+            clerk,
+            table_request("bank-line", clerk, head.terms().currency()).from_day(text_of_day(day))));
     std::erase_if(lines, [&](const auto& line) { return line.entry().line() > head.lines(); });
     if (lines.empty() || lines.front().entry().line() + lines.size() != head.lines() + 1) {
         return fail(Code::kBadAnswer,
@@ -157,7 +148,7 @@ Status attach_amendments(const Clerk& clerk, BookedLines& lines) {
     }
     const std::string currency = lines.front().entry().currency();
     const auto found =
-        load_records<wire::LineAmendment>(clerk, table_target("bank-amendment", clerk, currency),
+        load_records<wire::LineAmendment>(clerk, table_request("bank-amendment", clerk, currency),
                                           {}, keys::sortable(lines.front().entry().line() - 1));
     if (!found) {
         // A node of an earlier release does not know the table.
@@ -176,7 +167,7 @@ Status attach_amendments(const Clerk& clerk, BookedLines& lines) {
 }
 
 Result<BookedLines> load_waiting_lines(const Clerk& clerk, const std::string& currency) {
-    return load_line_list(clerk, table_target("bank-waiting", clerk, currency) + "&follow=true");
+    return load_line_list(clerk, table_request("bank-waiting", clerk, currency).follow(true));
 }
 
 Result<wire::BankLineRecord> load_line(const Clerk& clerk, const std::string& currency,
@@ -194,7 +185,7 @@ Result<wire::BankLineRecord> load_line(const Clerk& clerk, const std::string& cu
 
 Result<Payouts> load_open_payouts(const Clerk& clerk, const std::string& currency) {
     return load_records<wire::PayoutRecord>(
-        clerk, table_target("payout-open", clerk, currency) + "&follow=true", "payout/");
+        clerk, table_request("payout-open", clerk, currency).follow(true), "payout/");
 }
 
 Result<std::optional<wire::PayoutRecord>> load_payout(const Clerk& clerk,
@@ -218,7 +209,7 @@ Result<wire::PayoutFileRecord> load_payout_file(const Clerk& clerk, const std::s
 
 Result<std::map<std::string, wire::CreditRecord>> load_hand_credits(const Clerk& clerk) {
     const std::string prefix = "credit/" + clerk.bank + '/';
-    return load_records<wire::CreditRecord>(clerk, records_target(prefix), prefix);
+    return load_records<wire::CreditRecord>(clerk, api::ListRecords(prefix), prefix);
 }
 
 Result<PayoutRow> load_payee(const Clerk& clerk, PrivateFolder& folder, const std::string& id,

@@ -3,6 +3,7 @@
 #include <boost/json/array.hpp>
 #include <map>
 
+#include "client/api/requests.h"
 #include "client/bank/causes.h"
 #include "client/bank/ledger_reads.h"
 #include "client/bank/values.h"
@@ -94,9 +95,8 @@ boost::json::object line_report(const wire::BookLine& line, const LineNote& note
 
 Result<std::map<std::uint64_t, std::string>> load_cautions(const Clerk& clerk,
                                                            const std::string& currency) {
-    SANQUAN_TRY_ASSIGN(
-        const auto answer,
-        api::Tables::read(clerk.ask("/v1/reports/custody?top=1000&currency=" + currency)));
+    SANQUAN_TRY_ASSIGN(const auto answer,
+                       api::GetCustodyReport().top(1000).currency(currency).get(clerk.ask));
     SANQUAN_TRY_ASSIGN(const auto payouts,
                        books::read_table<api::WithdrawalRow>(answer, "payouts"));
     SANQUAN_TRY_ASSIGN(const auto corrections,

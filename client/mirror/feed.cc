@@ -5,7 +5,7 @@
 #include <utility>
 
 #include "client/api/feeds.h"
-#include "client/lib/ledger_client.h"
+#include "client/api/requests.h"
 
 namespace sanquan::mirror {
 namespace {
@@ -43,18 +43,21 @@ Result<std::int64_t> head_of(const api::ChangePage& answer) {
 
 Result<api::ChangePage> load_changes(const Feed& feed, std::int64_t from) {
     const auto load = [&](const char* later_types) {
-        return feed.get("/v1/changes?from=" + std::to_string(from) + "&types=" + kRecordTypes +
-                        later_types + (feed.member.empty() ? "" : "&own=true"));
+        return api::ListChanges()
+            .from(static_cast<std::uint64_t>(from))
+            .types(std::string(kRecordTypes) + later_types)
+            .own(!feed.member.empty())
+            .get(feed.get);
     };
     auto answer = load(kLaterRecordTypes);
-    return api::ChangePage::read(
-        answer || answer.error().code != Code::kBadRequest ? std::move(answer) : load(""));
+    return answer || answer.error().code != Code::kBadRequest ? std::move(answer) : load("");
 }
 
 // Members decide how wide rows are, so a full page may be larger than any answer that the client reads.
-Result<api::Tables> load_journal_page(const Feed& feed, const std::string& target) {
+Result<api::Tables> load_journal_page(const Feed& feed, api::Request request) {
     for (std::size_t rows = kPageRowsMax;; rows /= 8) {
-        auto page = feed.get(target + "&limit=" + std::to_string(rows));
+        request.set("limit", std::to_string(rows));
+        auto page = request.get_json(feed.get);
         if (page || page.error().code != Code::kBadAnswer || rows == 1) {
             return api::Tables::read(std::move(page));
         }
@@ -90,12 +93,12 @@ Result<std::int64_t> Feed::read(std::int64_t from,
         }
         return {};
     };
-    const std::string query =
-        "/v1/journal?from=" + std::to_string(std::max<std::int64_t>(from, 1)) +
-        "&to=" + std::to_string(last) +
-        (member.empty() ? "" : "&party=" + client::percent_encode(member));
-    for (std::string target = last > 0 ? query : ""; !target.empty();) {
-        SANQUAN_TRY_ASSIGN(const auto page, load_journal_page(*this, target));
+    auto request = api::GetJournal()
+                       .from(std::to_string(std::max<std::int64_t>(from, 1)))
+                       .to(std::to_string(last))
+                       .party(member);
+    for (bool has_more = last > 0; has_more;) {
+        SANQUAN_TRY_ASSIGN(const auto page, load_journal_page(*this, request));
         if (page.header_digest() != blocks.back().header_digest) {
             return fail(Code::kBadAnswer, "the journal and the changes disagree on block " +
                                               std::to_string(last) + "; run `sanquan doctor`");
@@ -116,8 +119,8 @@ Result<std::int64_t> Feed::read(std::int64_t from,
             }
             SANQUAN_TRY(add_row(blocks.front(), row.json()));
         }
-        const std::string cursor = page.next_cursor();
-        target = cursor.empty() ? "" : query + "&cursor=" + client::percent_encode(cursor);
+        has_more = !page.next_cursor().empty();
+        request.cursor(page.next_cursor());
     }
     SANQUAN_TRY(take_below(last + 1));
     return newest;
@@ -125,15 +128,17 @@ Result<std::int64_t> Feed::read(std::int64_t from,
 
 Status Feed::read_steps(std::int64_t from, std::int64_t to, const std::string& digest,
                         const std::function<Status(const std::string&)>& take) const {
-    const std::string query = "/v1/deals?table=steps&from=" + std::to_string(from) +
-                              "&to=" + std::to_string(to) +
-                              (member.empty() ? "" : "&party=" + client::percent_encode(member));
-    for (std::string target = query; !target.empty();) {
-        SANQUAN_TRY_ASSIGN(const auto page, load_journal_page(*this, target));
+    auto request = api::GetDeals()
+                       .table("steps")
+                       .from(std::to_string(from))
+                       .to(std::to_string(to))
+                       .party(member);
+    for (bool has_more = true; has_more;) {
+        SANQUAN_TRY_ASSIGN(const auto page, load_journal_page(*this, request));
         SANQUAN_TRY_ASSIGN(const auto rows, deal_rows_in(page, to, digest));
         SANQUAN_TRY(take(rows));
-        const std::string cursor = page.next_cursor();
-        target = cursor.empty() ? "" : query + "&cursor=" + client::percent_encode(cursor);
+        has_more = !page.next_cursor().empty();
+        request.cursor(page.next_cursor());
     }
     return {};
 }
@@ -141,8 +146,7 @@ Status Feed::read_steps(std::int64_t from, std::int64_t to, const std::string& d
 Result<std::string> Feed::read_deals(const std::string& steps, std::int64_t to,
                                      const std::string& digest) const {
     SANQUAN_TRY_ASSIGN(const auto page,
-                       api::Tables::read(get("/v1/deals?to=" + std::to_string(to) +
-                                             "&rows=" + client::percent_encode(steps))));
+                       api::GetDeals().to(std::to_string(to)).rows(steps).get(get));
     return deal_rows_in(page, to, digest);
 }
 

@@ -7,6 +7,7 @@
 #include <thread>
 #include <utility>
 
+#include "client/api/requests.h"
 #include "client/lib/lagging_nodes.h"
 #include "client/lib/lost_history.h"
 #include "client/mirror/feed.h"
@@ -28,8 +29,10 @@ constexpr std::chrono::seconds kLagNoticeAfter{3};
 constexpr std::chrono::seconds kLagOnceMax{10};
 
 // The reports that only the ledger's rules can answer. Each reads the whole state, so the node gets a long rest.
-constexpr std::array kKeptReports{"catalogue", "platforms", "scorecard", "due",
-                                  "targets",   "plan",      "requests",  "disclosure"};
+constexpr std::array kKeptReports{api::GetCatalogueReport::kPath, api::GetPlatformsReport::kPath,
+                                  api::GetScorecard::kPath,       api::GetDueReport::kPath,
+                                  api::GetTargetsReport::kPath,   api::GetPlanReport::kPath,
+                                  api::GetRequestsReport::kPath,  api::GetDisclosureReport::kPath};
 constexpr std::chrono::seconds kReportsRestMin{10};
 constexpr int kReportsRestFactor = 50;
 // After so long, the remaining reports are made at the newest block, where the node's indexes serve them.
@@ -88,7 +91,7 @@ class Follower {
         SANQUAN_TRY(goal);
         if (options_.rebuild) {
             // If no node has the first blocks, the rows that a rebuild erases may be their last trace.
-            const auto first = ledger_.get("/v1/changes?from=1&limit=1&own=true");
+            const auto first = ledger_.get(api::ListChanges().from(1).limit(1).own(true).target());
             if (!first && first.error().code != Code::kBadRequest) {  // earlier nodes lack `own`
                 return tl::unexpected(first.error());
             }
@@ -189,15 +192,19 @@ class Follower {
             return {};
         }
         reports_height_ = store.cursor();
-        for (const std::string name : kKeptReports) {
+        for (const std::string path : kKeptReports) {
+            const std::string name = path.substr(path.rfind('/') + 1);
+            // Users' SQL reads these reports, so they keep their released tables and figures.
+            api::Request request(path);
+            request.omit_defaults();
             const bool is_large = Clock::now() - began > kPastReportsTimeMax;
-            auto answer = get("/v1/reports/" + name +
-                              (is_large ? "" : "?at=" + std::to_string(store.cursor())));
+            auto answer = get(api::with_parameter(request.target(), "at",
+                                                  is_large ? "" : std::to_string(store.cursor())));
             if (!answer && !is_large &&
                 (answer.error().code == Code::kTooLong || answer.error().code == Code::kTimeout ||
                  client::is_history_missing(answer.error()))) {
                 // The ledger has moved on. A state that is large, or lacks its history, can be read whole only at its newest block.
-                answer = get("/v1/reports/" + name);
+                answer = get(request.target());
             }
             const Status kept = answer ? store.keep_report(name, *std::move(answer))
                                        : Status(tl::unexpected(answer.error()));

@@ -3,14 +3,13 @@
 #include <algorithm>
 
 #include "client/api/answers.h"
+#include "client/api/requests.h"
 
 namespace sanquan::notices {
 namespace {
 
 Result<std::uint64_t> load_grant_start(client::LedgerClient& ledger, const std::string& grant) {
-    SANQUAN_TRY_ASSIGN(const auto answer,
-                       api::RecordPage::read(
-                           ledger.get("/v1/records?key=grant/" + client::percent_encode(grant))));
+    SANQUAN_TRY_ASSIGN(const auto answer, api::list_records(ledger, "grant/" + grant));
     const auto records = answer.records();
     if (records.empty()) {
         return fail(Code::kBadAnswer, "the answer holds no grant");

@@ -4,6 +4,7 @@
 #include <iterator>
 #include <utility>
 
+#include "client/api/requests.h"
 #include "client/notices/restored_ledger.h"
 #include "client/notices/sources.h"
 #include "client/support/time_source.h"
@@ -19,9 +20,9 @@ class LedgerPoll {
 
     // Each poll_ function returns whether more events are ready.
     Result<bool> poll_feeds(EarlyWarnings& early_warnings) {
-        const std::string language = session_.say("?lang=en", "?lang=zh");
+        const std::string language = session_.say("en", "zh");
         if (feeds_.waiting) {
-            SANQUAN_TRY_ASSIGN(auto page, load_tasks("/v1/waiting" + language));
+            SANQUAN_TRY_ASSIGN(auto page, load_tasks(api::GetWaiting().lang(language)));
             const TimeMs now = std::max(machine_time().wall(), TimeMs{page.answer.time_ms()});
             SANQUAN_TRY(early_warnings.remove(ledger_, now, page.rows));
             note_waiting(session_, page, state_);
@@ -68,18 +69,19 @@ class LedgerPoll {
         return page;
     }
 
-    Result<FeedPage> load_tasks(const std::string& target) {
+    Result<FeedPage> load_tasks(api::GetWaiting request) {
+        const std::string target = request.target();
         if (!feeds_.whole_inbox) {
             return load_table(target);
         }
-        const std::string paged = target + "&limit=200";
+        const std::string paged = request.limit(200).target();
         if (auto page = load_table(paged); !page || page->answer.next_cursor().empty()) {
             return page;
         }
         // Every page costs the node a scan, so a long list is read unpaged, and then completed.
         SANQUAN_TRY_ASSIGN(auto all, load_table(target));
-        for (const char* kind : {"&kind=complained", "&kind=step"}) {
-            SANQUAN_TRY_ASSIGN(const auto page, load_table(paged + kind));
+        for (const char* kind : {"complained", "step"}) {
+            SANQUAN_TRY_ASSIGN(const auto page, load_table(request.kind(kind).target()));
             std::ranges::copy(page.rows, std::back_inserter(all.rows));
         }
         return all;
@@ -88,7 +90,7 @@ class LedgerPoll {
     Result<bool> poll_journal(JournalFeed feed) {
         JournalPosition& position = position_of(feed, state_);
         if (feeds_.skip_past && position == JournalPosition()) {
-            SANQUAN_TRY_ASSIGN(const auto status, api::NodeStatus::read(ledger_.get("/v1/status")));
+            SANQUAN_TRY_ASSIGN(const auto status, api::get_status(ledger_));
             position.height = status.height();
         }
         SANQUAN_TRY_ASSIGN(const auto* profile, session_.profile());
@@ -98,21 +100,21 @@ class LedgerPoll {
     }
 
     Result<bool> poll_alerts(const std::string& language) {
-        std::string target =
-            "/v1/alerts" + language + (feeds_.combinations ? "&rule=combination" : "");
-        if (!state_.alerts_cursor.empty()) {
-            target.append("&cursor=").append(client::percent_encode(state_.alerts_cursor));
-        } else if (feeds_.skip_past) {
-            SANQUAN_TRY_ASSIGN(const auto status, api::NodeStatus::read(ledger_.get("/v1/status")));
+        if (state_.alerts_cursor.empty() && feeds_.skip_past) {
+            SANQUAN_TRY_ASSIGN(const auto status, api::get_status(ledger_));
             state_.alerts_cursor = alerts_cursor_after(status.height());
             return true;
         }
-        auto page = load_table(target + "&custody=true&deals=true");
-        // An earlier node refuses the parameters that it does not know.
-        for (const char* fewer : {"&custody=true", ""}) {
-            if (!page && page.error().code == Code::kBadRequest) {
-                page = load_table(target + fewer);
-            }
+        auto request =
+            api::ListAlerts().lang(language).rule(feeds_.combinations ? "combination" : "");
+        // The stored cursor stays outside the request, because each poll may meet an earlier node and must be able to fall back.
+        const auto load = [&] {
+            return load_table(
+                api::with_parameter(request.target(), "cursor", state_.alerts_cursor));
+        };
+        auto page = load();
+        while (!page && request.fall_back(page.error())) {
+            page = load();
         }
         SANQUAN_TRY(page);
         return note_alerts(session_, *page, state_);

@@ -3,7 +3,7 @@
 #include <array>
 #include <cstdlib>
 
-#include "client/lib/ledger_client.h"
+#include "client/api/requests.h"
 #include "client/notices/reminders.h"
 #include "client/notices/restored_ledger.h"
 #include "client/notices/sources.h"
@@ -142,15 +142,16 @@ JournalPosition& position_of(JournalFeed feed, WatchState& state) {
 
 std::string journal_target(JournalFeed feed, const std::string& organisation, WatchState& state) {
     const JournalPosition& position = position_of(feed, state);
-    std::string target = "/v1/journal?party=" + client::percent_encode(organisation);
+    std::string kinds;
     if (feed == JournalFeed::kOrders) {
         for (const OrderStep& step : kOrderSteps) {
-            target.append(&step == kOrderSteps.data() ? "&kind=" : ",").append(step.kind);
+            kinds.append(kinds.empty() ? "" : ",").append(step.kind);
         }
     }
-    return position.cursor.empty()
-               ? target.append("&from=").append(std::to_string(position.height + 1))
-               : target.append("&cursor=").append(client::percent_encode(position.cursor));
+    auto request = api::GetJournal().party(organisation).kind(kinds);
+    return (position.cursor.empty() ? request.from(position.height + 1)
+                                    : request.cursor(position.cursor))
+        .target();
 }
 
 bool note_journal(const Session& session, JournalFeed feed, const std::string& organisation,

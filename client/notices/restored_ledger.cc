@@ -4,6 +4,7 @@
 #include <cstdlib>
 #include <utility>
 
+#include "client/api/requests.h"
 #include "client/notices/sources.h"
 #include "client/support/answer.h"
 #include "ledger/display/time_text.h"
@@ -46,9 +47,8 @@ void queue_event(boost::json::object event, WatchState& state) {
 Error explain_restore(const Session& session, client::LedgerClient& ledger,
                       const WatchState& state) {
     // The blocks that replace the lost ones were made later than any of them.
-    const auto last_older = api::BlockAtTime::read(
-        ledger.get("/v1/time/" +
-                   client::percent_encode(rfc3339_text(TimeMs{state.position.time_ms}, Zone{0}))));
+    const auto last_older =
+        api::get_block_at_time(ledger, rfc3339_text(TimeMs{state.position.time_ms}, Zone{0}));
     const std::string kept =
         last_older ? std::to_string(std::min(last_older->height(), state.position.height - 1))
                    : session.say("HEIGHT", "高度");

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "client/api/answers.h"
+#include "client/api/requests.h"
 #include "client/lib/download_request.h"
 #include "client/lib/transaction_builder.h"
 #include "client/portal/known_contacts.h"
@@ -131,9 +132,7 @@ Result<boost::json::object> ApplicationRoutes::receive(const ServerRequest& requ
 // Only the authority gives a company a new key. An exchange may enter a newcomer, but not read its rival's applicants.
 Result<ApplicationRoutes::Purposes> ApplicationRoutes::load_purposes(const PortalMember& member,
                                                                      NodeForwarder& nodes) const {
-    SANQUAN_TRY_ASSIGN(const auto office,
-                       api::Organisation::read(nodes.get(
-                           "/v1/organisations/" + client::encode_segment(member.organisation))));
+    SANQUAN_TRY_ASSIGN(const auto office, api::get_organisation(nodes, member.organisation));
     Purposes purposes;
     for (const auto& held : office.roles()) {
         const std::uint64_t until = held.valid_until_ms();

@@ -3,6 +3,7 @@
 #include <boost/json/serialize.hpp>
 
 #include "client/api/answers.h"
+#include "client/api/requests.h"
 #include "client/support/answer.h"
 
 namespace sanquan::portal {
@@ -20,7 +21,7 @@ bool is_newcomer(const boost::json::object& entry, NodeForwarder& nodes) {
     if (member_text(entry, "purpose") != "join" || !is_paper_word(company)) {
         return false;
     }
-    const auto known = nodes.get("/v1/organisations/" + company);
+    const auto known = api::GetOrganisation(company).get_json(nodes);
     return !known && known.error().code == Code::kNotFound;
 }
 
@@ -31,7 +32,7 @@ Status keep_known_contact(const PaperStore& papers, const boost::json::object& e
         return {};
     }
     const PaperKey key = contact_key(entry);
-    const auto signer = api::KeyAnswer::read(nodes.get("/v1/keys/" + member_text(entry, "id")));
+    const auto signer = api::get_key(nodes, member_text(entry, "id"));
     if (!signer && signer.error().code != Code::kNotFound) {
         return tl::unexpected(signer.error());
     }

@@ -3,6 +3,7 @@
 #include <utility>
 
 #include "client/api/answers.h"
+#include "client/api/requests.h"
 #include "client/notices/message_codes.h"
 #include "ledger/base/number.h"
 #include "ledger/crypto/derived_key.h"
@@ -68,7 +69,7 @@ Result<SecretBytes> load_reading_seed(const std::filesystem::path& file) {
 }  // namespace
 
 Result<KeyStanding> load_key_standing(client::LedgerClient& ledger, const std::string& key_id) {
-    const auto answer = api::KeyAnswer::read(ledger.get("/v1/keys/" + key_id));
+    const auto answer = api::get_key(ledger, key_id);
     if (!answer && answer.error().code == Code::kNotFound) {
         return KeyStanding::kUnknown;
     }

@@ -3,6 +3,7 @@
 #include <chrono>
 #include <utility>
 
+#include "client/api/requests.h"
 #include "client/lib/lagging_nodes.h"
 #include "client/lib/ledger_client.h"
 #include "client/lib/submit_doubt.h"
@@ -27,14 +28,15 @@ client::HttpRequest make_forwarded(const ServerRequest& request, const HeaderLis
 
 std::chrono::seconds forwarding_timeout(const ServerRequest& request) {
     // Pages poll the status, so its short timeout steers the other requests away from a node that hangs.
-    if (request.path() == "/v1/status") {
+    if (request.path() == api::GetStatus::kPath) {
         return kQuickTimeout;
     }
     if (may_be_report(request.target)) {
         return kReportAnswerTimeMax;
     }
     // A node holds a request for up to a minute while it waits for a block.
-    return std::chrono::seconds(request.path().starts_with("/v1/transactions") ? 65 : 30);
+    return std::chrono::seconds(request.path().starts_with(api::SubmitTransaction::kPath) ? 65
+                                                                                          : 30);
 }
 
 }  // namespace
@@ -105,7 +107,7 @@ void NodeForwarder::forward(const ServerRequest& request, LocalConnection& brows
         }
         return browser.write(events);
     };
-    const bool wants_events = request.method == "GET" && request.path() == "/v1/events";
+    const bool wants_events = request.method == "GET" && request.path() == api::FollowEvents::kPath;
     const auto response = wants_events ? ask(request, relay_events) : ask(request);
     if (streaming) {
         return;

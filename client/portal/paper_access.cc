@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "client/api/answers.h"
+#include "client/api/requests.h"
 #include "client/portal/portal_members.h"
 
 namespace sanquan::portal {
@@ -20,7 +21,7 @@ Result<PaperAccess> load_order_access(const std::string& order, const PortalMemb
         return fail(Code::kForbidden);
     }
     SANQUAN_TRY_ASSIGN(const auto answer, api::OrderAnswer::read(nodes.get(
-                                              "/v1/market/orders/" + order, asked.headers)));
+                                              api::GetOrder(order).target(), asked.headers)));
     const bool is_side = answer.order().buyer() == member.organisation ||
                          answer.order().seller() == member.organisation;
     const bool has_complaint = answer.has_dispute() || !answer.order().complaint().empty();
@@ -36,8 +37,7 @@ Result<PaperAccess> load_account_access(const std::string& paying_bank, const Po
                                         bool is_sending, NodeForwarder& nodes) {
     // A mistyped id must not show the account to another member.
     if (is_sending) {
-        SANQUAN_TRY_ASSIGN(const auto entry,
-                           api::Organisation::read(nodes.get("/v1/organisations/" + paying_bank)));
+        SANQUAN_TRY_ASSIGN(const auto entry, api::get_organisation(nodes, paying_bank));
         if (std::ranges::none_of(
                 entry.roles(), [](const auto& held) { return held.role() == "settlement-bank"; })) {
             return fail(Code::kForbidden);

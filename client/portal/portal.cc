@@ -7,6 +7,7 @@
 #include <condition_variable>
 #include <utility>
 
+#include "client/api/requests.h"
 #include "client/lib/transaction_builder.h"
 #include "client/portal/mail_notices.h"
 #include "client/portal/site.h"
@@ -23,7 +24,8 @@ constexpr std::uint64_t kPortalRoomBytesMin = 2 * kBusinessLicenceBytesMax;
 // A node decodes the path, so an encoded name may mean the stream too.
 bool may_mean_events(std::string_view path) {
     const std::string_view list = path.substr(0, path.find('/', std::string_view("/v1/").size()));
-    return list == "/v1/events" || list == "/v1/" || list.find('%') != std::string_view::npos;
+    return list == api::FollowEvents::kPath || list == "/v1/" ||
+           list.find('%') != std::string_view::npos;
 }
 
 std::uint64_t writable_bytes(const std::filesystem::path& folder) {

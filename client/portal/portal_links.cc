@@ -1,5 +1,7 @@
 #include "client/portal/portal_links.h"
 
+#include "client/api/requests.h"
+
 namespace sanquan::portal {
 namespace {
 
@@ -7,7 +9,7 @@ constexpr std::size_t kIdleLinksMax = 32;
 
 // SECURITY: only an anonymous answer may be shown to others.
 bool is_shared_status(const ServerRequest& request) {
-    return request.method == "GET" && request.target == "/v1/status" &&
+    return request.method == "GET" && request.target == api::GetStatus::kPath &&
            !request.header("x-sanquan-node").empty() && !request.has_header("authorization");
 }
 

@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <boost/json/serialize.hpp>
 
+#include "client/api/requests.h"
 #include "client/lib/transaction_builder.h"
 #include "ledger/display/time_text.h"
 
@@ -73,7 +74,8 @@ void PortalLog::record(const ServerRequest& request, const PortalCaller& caller,
         received_bytes_ += tally.received_bytes;
         sent_bytes_ += tally.sent_bytes;
     }
-    const bool is_routine = tally.status == 200 && (part == "pages" || path == "/v1/status");
+    const bool is_routine =
+        tally.status == 200 && (part == "pages" || path == api::GetStatus::kPath);
     if (is_routine || (tally.refusal != Code::kOk && !refusal_lines_.take(caller.visitor))) {
         return;
     }

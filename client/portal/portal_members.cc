@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include "client/api/answers.h"
+#include "client/api/requests.h"
 #include "client/lib/download_request.h"
 #include "client/lib/transaction_builder.h"
 #include "client/portal/seller_forwarder.h"
@@ -85,8 +86,7 @@ Status PortalMembers::verify_either(const ServerRequest& request, const PublicKe
 Result<PortalMember> PortalMembers::identify(const ServerRequest& request, NodeForwarder& nodes) {
     SANQUAN_TRY(check_signed_time(request));
     const std::string id = claimed_key_id(request);
-    const auto answer =
-        id.empty() ? fail(Code::kNotFound) : api::KeyAnswer::read(nodes.get("/v1/keys/" + id));
+    const auto answer = id.empty() ? fail(Code::kNotFound) : api::get_key(nodes, id);
     if (!answer && answer.error().code != Code::kNotFound) {
         return tl::unexpected(answer.error());
     }

@@ -6,6 +6,7 @@
 #include <thread>
 
 #include "client/api/answers.h"
+#include "client/api/requests.h"
 #include "client/portal/mail_context.h"
 #include "client/portal/mail_subscribers.h"
 #include "client/support/pages.h"
@@ -57,7 +58,7 @@ Result<std::vector<std::string>> load_unserved_members(const Session& session,
     MailSubscribers subscribers(state / "notices/subscribers.json");
     SANQUAN_TRY(subscribers.load());
     std::set<std::string> members;
-    PageWalk walk{"/v1/organisations?", std::numeric_limits<std::size_t>::max()};
+    PageWalk walk{api::ListOrganisations().target(), std::numeric_limits<std::size_t>::max()};
     SANQUAN_TRY(walk_pages(session, ledger, walk, &api::OrganisationPage::organisations,
                            [&](const auto& entry) { members.insert(entry.id()); }));
     for (const MailSubscriber& subscriber : subscribers.confirmed()) {

@@ -7,11 +7,13 @@
 #include <utility>
 
 #include "client/api/answers.h"
+#include "client/api/requests.h"
 #include "client/lib/download_request.h"
 #include "client/seller/apis/route_guide.h"
 #include "client/seller/delivery/download_counts.h"
 #include "client/seller/delivery/open_request.h"
 #include "client/seller/service_problem.h"
+#include "client/seller/storage/samples.h"
 #include "client/seller/storage/uploads.h"
 
 namespace sanquan::portal {
@@ -25,7 +27,7 @@ constexpr std::size_t kRelayBufferBytes = 128U << 10U;
 
 // SECURITY: a service shows its metrics to its own machine, where this program may run. Only what buyers need passes.
 bool is_for_buyers(std::string_view target) {
-    return target.starts_with(client::kFilesPath) || target.starts_with("/v1/samples/") ||
+    return target.starts_with(client::kFilesPath) || target.starts_with(seller::kSamplesPath) ||
            target.starts_with(seller::kRoutesPath) || target.starts_with(seller::kDownloadsPath) ||
            target.substr(0, target.find('?')) == "/readyz";
 }
@@ -33,9 +35,7 @@ bool is_for_buyers(std::string_view target) {
 // A platform company may deliver its own files from one server, and host others' on another.
 Result<trade::Service> load_service(NodeForwarder& nodes, const std::string& organisation,
                                     bool as_host) {
-    SANQUAN_TRY_ASSIGN(const auto answer,
-                       api::ServiceAnswer::read(
-                           nodes.get("/v1/services/" + client::encode_segment(organisation))));
+    SANQUAN_TRY_ASSIGN(const auto answer, api::get_service(nodes, organisation));
     const auto service = as_host ? answer.hosting().service() : answer.service();
     if (service.empty()) {
         return fail(Code::kNoService, organisation);

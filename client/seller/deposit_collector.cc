@@ -6,6 +6,8 @@
 #include <tuple>
 #include <utility>
 
+#include "client/api/requests.h"
+
 namespace sanquan::seller {
 namespace {
 
@@ -36,11 +38,8 @@ Status DepositCollector::collect(const std::stop_token& stop) {
     });
     std::string cursor;
     do {
-        SANQUAN_TRY_ASSIGN(
-            const auto page,
-            ledger_.get_current<api::DepositPage>(
-                "/v1/deposits?ripe=true" +
-                (cursor.empty() ? "" : "&cursor=" + client::encode_segment(cursor))));
+        SANQUAN_TRY_ASSIGN(const auto page,
+                           ledger_.get_current(api::ListDeposits().ripe(true).cursor(cursor)));
         for (const auto& deposit : page.deposits()) {
             // The seller may still want to contest a refund, so its service never carries one out.
             const bool is_ripe = deposit.ripe();

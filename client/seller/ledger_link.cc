@@ -4,6 +4,7 @@
 
 #include <algorithm>
 
+#include "client/api/requests.h"
 #include "client/support/last_block.h"
 
 namespace sanquan::seller {
@@ -17,25 +18,23 @@ constexpr std::chrono::seconds kDeliveryTimeout{5};
 constexpr std::chrono::minutes kDeliveryReuse{4};
 constexpr int kStaleHeartbeats = 3;
 
-std::string access_target(const AccessQuestion& question) {
+api::GetAccess access_request(const AccessQuestion& question) {
     if (!question.meter.empty()) {
-        return "/v1/access?meter=" + client::encode_segment(question.meter);
+        return api::GetAccess().meter(question.meter);
     }
     const client::Download& download = question.download;
-    std::string target = "/v1/access?asset=" + client::encode_segment(download.asset);
-    for (const auto& [name, value] : {std::pair("order", download.order),
-                                      {"grant", download.grant},
-                                      {"use", download.use},
-                                      {"sealed", download.sealed},
-                                      {"calls", download.calls},
-                                      {"hosted_for", question.hosted_for},
-                                      {"sample", question.is_sample ? "true" : ""},
-                                      {"key", question.key ? question.key->hex() : ""}}) {
-        if (!value.empty()) {
-            target += fmt::format("&{}={}", name, client::encode_segment(value));
-        }
-    }
-    return download.edition == 0 ? target : fmt::format("{}&edition={}", target, download.edition);
+    auto request = api::GetAccess()
+                       .asset(download.asset)
+                       .order(download.order)
+                       .grant(download.grant)
+                       .use(download.use);
+    // The node judges these two as the buyer wrote them.
+    request.set("sealed", download.sealed);
+    request.set("calls", download.calls);
+    request.hosted_for(question.hosted_for)
+        .sample(question.is_sample)
+        .key(question.key ? question.key->hex() : "");
+    return download.edition == 0 ? request : request.edition(download.edition);
 }
 
 Code verdict_of(const auto& body) {
@@ -46,12 +45,11 @@ Code verdict_of(const auto& body) {
     return code && *code != Code::kOk ? *code : Code::kRefusedByLedger;
 }
 
-std::string uploader_target(const AccessQuestion& question, const std::string& host) {
-    const std::string target =
-        fmt::format("/v1/hosts/{}/uploader?key={}", host, question.key->hex());
-    return question.upload->empty() ? target
-                                    : fmt::format("{}&asset={}&content={}", target,
-                                                  question.download.asset, *question.upload);
+api::GetUploader uploader_request(const AccessQuestion& question, const std::string& host) {
+    api::GetUploader request(host, question.key->hex());
+    return question.upload->empty()
+               ? request
+               : request.asset(question.download.asset).content(*question.upload);
 }
 
 // A seller that has left may still see, fetch and delete its files.
@@ -165,8 +163,7 @@ Status LedgerLink::read_current(
 }
 
 Result<api::EditionPage> LedgerLink::load_editions(const std::string& asset, std::uint64_t after) {
-    return get_current<api::EditionPage>(
-        fmt::format("/v1/assets/{}/editions?after={}", client::encode_segment(asset), after));
+    return get_current(api::ListEditions(asset).after(after));
 }
 
 Status LedgerLink::note_last_block(const std::filesystem::path& folder) {
@@ -184,15 +181,14 @@ Result<AccessAnswer> LedgerLink::ask(const AccessQuestion& question) {
     const auto asked = std::chrono::steady_clock::now();
     const std::uint64_t asked_ms = client::now_ms().value;
     if (question.upload) {
-        SANQUAN_TRY_ASSIGN(const auto body,
-                           get_current<api::UploaderAnswer>(uploader_target(question, seller())));
+        SANQUAN_TRY_ASSIGN(const auto body, get_current(uploader_request(question, seller())));
         return AccessAnswer{.code = uploader_code(body, question),
                             .signer = body.signer().organisation(),
                             .grant = {},
                             .fingerprint = {},
                             .good_until = asked + kAnswerLifetime};
     }
-    SANQUAN_TRY_ASSIGN(const auto body, get_current<api::AccessAnswer>(access_target(question)));
+    SANQUAN_TRY_ASSIGN(const auto body, get_current(access_request(question)));
     const std::string& selling = question.hosted_for.empty() ? seller() : question.hosted_for;
     AccessAnswer answer{access_code(body, question, selling),
                         body.signer().organisation(),
@@ -220,22 +216,23 @@ Result<AccessAnswer> LedgerLink::ask(const AccessQuestion& question) {
 }
 
 std::string LedgerLink::assets_target(const std::string& asset, const std::string& cursor) const {
-    return fmt::format("/v1/{}/{}/assets?limit=100{}{}{}{}",
-                       settings_.is_host ? "hosts" : "services", seller(),
-                       asset.empty() ? "" : "&asset=", asset,
-                       cursor.empty() ? "" : "&cursor=", client::encode_segment(cursor));
+    const auto page = [&](auto request) {
+        return request.limit(100).asset(asset).cursor(cursor).target();
+    };
+    return settings_.is_host ? page(api::ListHostedAssets(seller()))
+                             : page(api::ListServedAssets(seller()));
 }
 
 Result<std::string> LedgerLink::load_organisation_of(const KeyId& key) {
     // A question about a sample names its signer, whatever the key's powers and the verdict are.
-    SANQUAN_TRY_ASSIGN(const auto body, get_current<api::AccessAnswer>(
-                                            "/v1/access?asset=-&sample=true&key=" + key.hex()));
+    SANQUAN_TRY_ASSIGN(const auto body,
+                       get_current(api::GetAccess().asset("-").sample(true).key(key.hex())));
     return body.signer().organisation();
 }
 
 Status LedgerLink::check_ready() {
     // Any question will do, since a refusal is an answer too.
-    SANQUAN_TRY(get_current<api::AccessAnswer>("/v1/access?order=O-0"));
+    SANQUAN_TRY(get_current(api::GetAccess().order("O-0")));
     return {};
 }
 

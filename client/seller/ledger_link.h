@@ -87,6 +87,11 @@ class LedgerLink {
         return answer;
     }
 
+    template <typename Request>
+    Result<typename Request::Answer> get_current(const Request& request) {
+        return get_current<typename Request::Answer>(request.target());
+    }
+
     // Visits the rows of what the service has to deliver, of one asset or of all. It returns the rules version.
     // `Page` is api::HostedAssetPage for a host, and api::ServedAssetPage for a seller.
     template <typename Page>

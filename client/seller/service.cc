@@ -11,6 +11,7 @@
 #include <tuple>
 #include <utility>
 
+#include "client/api/requests.h"
 #include "client/lib/call_protocol.h"
 #include "client/seller/apis/claim_witness.h"
 #include "client/seller/apis/node_meter_ledger.h"
@@ -205,7 +206,8 @@ Result<LedgerLinkSettings> load_ledger_link_settings(Session& session, const std
     SANQUAN_TRY_ASSIGN(auto nodes, session.nodes());
     auto file = read_whole_file(profile->genesis, kGenesisBytesMax);
     if (!file) {
-        file = client::LedgerClient(profile->chain, nodes).get_file("/v1/genesis?format=binary");
+        file = client::LedgerClient(profile->chain, nodes)
+                   .get_file(api::GetGenesis().format("binary").target());
     }
     SANQUAN_TRY(file);
     SANQUAN_TRY_ASSIGN(const auto genesis, decode_genesis(*file));

@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "client/api/answers.h"
+#include "client/api/requests.h"
 #include "client/lib/download_request.h"
 #include "client/lib/key_source.h"
 #include "client/seller/storage/served_files.h"
@@ -98,9 +99,7 @@ Result<PublishedService> load_published_service(Session& session, const std::str
     SANQUAN_TRY_ASSIGN(const auto* profile, session.profile());
     const std::string seller = profile->organisation_id(as);
     SANQUAN_TRY_ASSIGN(auto ledger, open_ledger(session, ""));
-    SANQUAN_TRY_ASSIGN(
-        const auto body,
-        api::ServiceAnswer::read(ledger.get("/v1/services/" + client::encode_segment(seller))));
+    SANQUAN_TRY_ASSIGN(const auto body, api::get_service(ledger, seller));
     const auto record = is_host ? body.hosting().service() : body.service();
     PublishedService service{seller, record.address(), record.tls_key(), {}};
     if (is_host) {

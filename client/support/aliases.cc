@@ -6,6 +6,7 @@
 #include <set>
 #include <vector>
 
+#include "client/api/requests.h"
 #include "client/lib/ledger_client.h"
 #include "client/support/directory.h"
 #include "client/support/pages.h"
@@ -33,7 +34,7 @@ std::string own_id_from(std::string word) {
 Result<std::set<std::string>> load_alias_bearers(Session& session, const std::string& alias) {
     SANQUAN_TRY_ASSIGN(auto ledger, open_ledger(session, ""));
     std::set<std::string> ids;
-    PageWalk walk{"/v1/organisations?", kRegisterEntriesMax};
+    PageWalk walk{api::ListOrganisations().target(), kRegisterEntriesMax};
     const auto take = [&](const api::OrganisationEntry& entry) {
         if (const std::string id = entry.id();
             answers_to_alias(entry, alias) && check_organisation_id(id)) {
@@ -56,7 +57,7 @@ bool validators_confirm_alias(const client::Profile& profile, const std::string&
     for (const client::NodeAddress& node : validators) {
         client::LedgerClient ledger(profile.chain, std::vector<client::NodeAddress>{node});
         const auto entry =
-            api::OrganisationEntry::read(get_page(ledger, "/v1/organisations/" + id));
+            api::OrganisationEntry::read(api::GetOrganisation(id).get_json(patient(ledger)));
         confirmed += entry && answers_to_alias(*entry, alias) ? 1U : 0U;
         if (3 * confirmed >= validators.size()) {
             return true;

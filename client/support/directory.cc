@@ -8,6 +8,7 @@
 #include <utility>
 
 #include "client/api/answers.h"
+#include "client/api/requests.h"
 #include "client/support/money_text.h"
 #include "client/support/read_file.h"
 #include "client/support/reader.h"
@@ -114,7 +115,7 @@ class Directory::Sources {
         const client::Profile& profile = **session_.profile();
         auto file = read_whole_file(profile.genesis, kGenesisBytesMax);
         if (!file && connect()) {
-            file = ledger_->get_file("/v1/genesis?format=binary");
+            file = ledger_->get_file(api::GetGenesis().format("binary").target());
         }
         const auto genesis = file ? decode_genesis(*file) : tl::unexpected(file.error());
         if (genesis && genesis->chain.id == profile.chain.id) {
@@ -141,7 +142,7 @@ class Directory::Sources {
         if (std::exchange(has_tried_sectors_, true)) {
             return;
         }
-        const api::RecordPage answer(ask("/v1/records?key=sector/&limit=200"));
+        const api::RecordPage answer(ask(api::ListRecords("sector/").limit(200).target()));
         for (const auto& entry : answer.records()) {
             const std::string key = entry.key();
             sectors.emplace(key.substr(key.find('/') + 1),
@@ -154,7 +155,7 @@ class Directory::Sources {
         if (std::exchange(has_tried_regions_, true)) {
             return;
         }
-        const api::RuleRows answer(ask("/v1/rules/region"));
+        const api::RuleRows answer(ask(api::ListRuleRows("region").target()));
         for (const auto& entry : answer.rows()) {
             regions.emplace(entry.row().key(), name_in(entry.row().title()));
             has_region_rows = true;
@@ -254,7 +255,7 @@ std::string Directory::organisation(const std::string& id) {
     sources_->load_genesis();
     const auto [entry, is_new] = sources_->organisations.try_emplace(id);
     if (is_new && session_.shows_names() && check_organisation_id(id)) {
-        const api::Organisation answer(sources_->ask("/v1/organisations/" + id));
+        const api::Organisation answer(sources_->ask(api::GetOrganisation(id).target()));
         entry->second = name_in(answer.organisation().name());
     }
     return name_and_id(session_, entry->second, id);
@@ -263,7 +264,7 @@ std::string Directory::organisation(const std::string& id) {
 std::string Directory::asset(const std::string& code) {
     const auto [entry, is_new] = sources_->assets.try_emplace(code);
     if (is_new && session_.shows_names() && parse_asset_code(code)) {
-        const api::Asset answer(sources_->ask("/v1/assets/" + code));
+        const api::Asset answer(sources_->ask(api::GetAsset(code).target()));
         entry->second = name_in(answer.dataset().dataset().title());
     }
     return name_and_id(session_, entry->second, code);

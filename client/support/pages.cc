@@ -7,6 +7,7 @@
 #include <thread>
 
 #include "client/api/answers.h"
+#include "client/api/request.h"
 #include "client/support/answer.h"
 #include "client/support/patience.h"
 #include "client/support/visible.h"
@@ -55,12 +56,11 @@ Status walk_whole_pages(
     Progress progress(session, session.say("searching", "正在查找"));
     std::uint64_t first_height = UINT64_MAX;
     do {
-        std::string target = walk.target + "limit=" +
-                             std::to_string(std::min(kPageRecordsMax, walk.wanted - walk.found));
-        if (!walk.cursor.empty()) {
-            target += "&cursor=" + client::percent_encode(walk.cursor);
-        }
-        SANQUAN_TRY_ASSIGN(auto answer, get_page(ledger, target));
+        const std::string target = api::with_parameter(
+            walk.target, "limit",
+            std::to_string(std::min(kPageRecordsMax, walk.wanted - walk.found)));
+        SANQUAN_TRY_ASSIGN(auto answer,
+                           get_page(ledger, api::with_parameter(target, "cursor", walk.cursor)));
         SANQUAN_TRY_ASSIGN(const std::size_t count, take(answer));
         // A page of history has every member that any list has about its paging.
         const api::HistoryPage page(api::Part::unchecked(std::move(answer)));

@@ -12,7 +12,7 @@
 namespace sanquan::inline support {
 
 struct PageWalk {
-    std::string target;  // ends with ? or &
+    std::string target;  // without a limit or a cursor
     std::size_t wanted = 0;
     std::string cursor = {};        // where to start; afterwards, where more records follow
     std::string indexed_from = {};  // afterwards: the node lacks the blocks below this height
@@ -24,6 +24,11 @@ Result<boost::json::object> get_page(client::LedgerClient& ledger, const std::st
 // The same, but it also waits, and shows the progress, while the node builds an index.
 Result<boost::json::object> get_indexed_page(const Session& session, client::LedgerClient& ledger,
                                              const std::string& target);
+
+// Sends a request through get_page, as in api::get_order(patient(ledger), id).
+inline auto patient(client::LedgerClient& ledger) {
+    return [&ledger](const std::string& target) { return get_page(ledger, target); };
+}
 
 // Tells the user how to read on from `cursor`.
 std::string more_pages_line(const Session& session, const std::string& cursor);

@@ -4,6 +4,7 @@
 #include <boost/json/serialize.hpp>
 #include <utility>
 
+#include "client/api/requests.h"
 #include "client/support/patience.h"
 #include "ledger/base/limits.h"
 #include "ledger/codec/json_format.h"
@@ -33,7 +34,8 @@ api::ListOfOperationResult DryRun::run(client::LedgerClient& ledger,
         return {};
     }
     const boost::json::object body = request(sender);
-    const auto answer = ask_patiently([&] { return ledger.post(kDryRunTarget, body); });
+    const auto answer =
+        ask_patiently([&] { return ledger.post(api::DryRunTransaction::kPath, body); });
     auto results = api::DryRun::read(answer).value_or({}).receipt().results();
     return results.size() == size() ? results : api::ListOfOperationResult();
 }

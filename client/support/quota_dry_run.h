@@ -17,8 +17,6 @@
 
 namespace sanquan::inline support {
 
-inline constexpr const char* kDryRunTarget = "/v1/transactions:dry-run";
-
 // The first operations of a batch, as far as one transaction holds them. A dry run has no cosigners.
 class DryRun {
   public:
@@ -26,7 +24,7 @@ class DryRun {
     bool add(const wire::Operation& operation);
     [[nodiscard]] std::size_t size() const { return operations_.size(); }
 
-    // The body to post to kDryRunTarget.
+    // The body to post to api::DryRunTransaction::kPath.
     [[nodiscard]] boost::json::object request(const std::string& sender) const;
     // One result for each operation. It is empty if the node declines, which must not keep the caller from sending.
     api::ListOfOperationResult run(client::LedgerClient& ledger, const std::string& sender) const;

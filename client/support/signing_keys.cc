@@ -5,6 +5,7 @@
 #include <map>
 #include <memory>
 
+#include "client/api/requests.h"
 #include "client/lib/ledger_client.h"
 #include "client/lib/transaction_builder.h"
 
@@ -91,8 +92,7 @@ Result<api::Organisation> register_entry_of(Session& session, const std::string&
                      [&](const auto& node) { return node.audit == audit; });
     }
     client::LedgerClient ledger(profile->chain, std::move(nodes));
-    return api::Organisation::read(
-        ledger.get("/v1/organisations/" + client::percent_encode(organisation)));
+    return api::get_organisation(ledger, organisation);
 }
 
 Result<std::string> region_of(Session& session, const std::string& organisation) {

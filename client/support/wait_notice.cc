@@ -7,6 +7,7 @@
 #include <csignal>
 #include <utility>
 
+#include "client/api/requests.h"
 #include "client/lib/request_observer.h"
 #include "client/support/visible.h"
 
@@ -25,7 +26,7 @@ WaitNotices*& notices_of_thread() {
 std::shared_ptr<void> wait_for_answer(const client::NodeAddress& node,
                                       const client::HttpRequest& request) {
     const std::string name = visible(node.name.empty() ? node.host : node.name);
-    if (request.target.starts_with("/v1/transactions?")) {
+    if (request.target.starts_with(api::SubmitTransaction().target() + '?')) {
         return std::make_shared<Wait>("waiting for " + name + " to confirm the transaction",
                                       "正在等待 " + name + " 确认本次提交");
     }

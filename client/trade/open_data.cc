@@ -3,6 +3,7 @@
 #include <chrono>
 #include <cstddef>
 
+#include "client/api/requests.h"
 #include "client/api/services.h"
 #include "client/lib/transaction_builder.h"
 #include "client/seller/delivery/download_counts.h"
@@ -62,8 +63,7 @@ Result<std::string> load_open_address(const Session& session, Ledger& ledger,
 Result<std::map<std::string, ReportedDownloads>> load_reported_downloads(Ledger& ledger,
                                                                          SellerLink& link) {
     const Member& member = ledger.member();
-    SANQUAN_TRY_ASSIGN(const auto published,
-                       api::ServiceAnswer::read(ledger.get("/v1/services/" + member.id)));
+    SANQUAN_TRY_ASSIGN(const auto published, api::get_service(ledger, member.id));
     if (published.service().empty()) {
         return fail(Code::kNoService, member.id);
     }

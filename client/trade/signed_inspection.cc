@@ -7,10 +7,10 @@
 #include <utility>
 
 #include "client/api/answers.h"
+#include "client/api/requests.h"
 #include "client/inspect/differences.h"
 #include "client/inspect/hidden_names.h"
 #include "client/inspect/inspection_text.h"
-#include "client/lib/ledger_client.h"
 #include "client/support/visible.h"
 #include "ledger/base/text.h"
 
@@ -216,8 +216,7 @@ Result<FileInspections> read_inspections(const boost::json::object& holder) {
 
 Result<FileInspections> load_inspections(const GetAnswer& get, const std::string& asset,
                                          ByteView file) {
-    const auto answer = get("/v1/assets/" + client::percent_encode(asset) + "/inspections" +
-                            (file.empty() ? "" : "?file=" + to_hex(file)));
+    const auto answer = api::GetInspections(asset).file(to_hex(file)).get_json(get);
     if (!answer && answer.error().code != Code::kNotFound &&
         answer.error().code != Code::kNoSuchResource) {
         return tl::unexpected(answer.error());

@@ -3,6 +3,7 @@
 #include <chrono>
 #include <utility>
 
+#include "client/api/requests.h"
 #include "client/support/patience.h"
 #include "client/support/wait_notice.h"
 
@@ -15,11 +16,11 @@ constexpr auto kLongestSealPause = std::chrono::milliseconds(500);
 constexpr auto kSealPatience = std::chrono::seconds(30);
 
 Result<ProvenTrade> fetch_sealed_trade(client::LedgerClient& ledger, const ChainId& chain,
-                                       const std::string& query) {
+                                       const api::ProveTrade& request) {
     const Wait wait("waiting for the next block, which seals the trade",
                     "正在等待下一区块最终确认该交易");
     for (const Poll poll(kSealPatience, kFirstSealPause, kLongestSealPause);;) {
-        auto file = ledger.get_file("/v1/proofs/trade?" + query);
+        auto file = ledger.get_file(request.target());
         if (file) {
             SANQUAN_TRY_ASSIGN(VerifiedTrade trade, verify_trade_voucher(chain, *file));
             return ProvenTrade{*std::move(file), std::move(trade)};
@@ -35,7 +36,7 @@ Result<ProvenTrade> fetch_sealed_trade(client::LedgerClient& ledger, const Chain
 Result<ProvenTrade> fetch_trade_voucher(client::LedgerClient& ledger, const ChainId& chain,
                                         const std::string& id) {
     SANQUAN_TRY_ASSIGN(ProvenTrade proven,
-                       fetch_sealed_trade(ledger, chain, "id=" + client::percent_encode(id)));
+                       fetch_sealed_trade(ledger, chain, api::ProveTrade().id(id)));
     // An order's record does not say which row or transaction settled it.
     const bool is_comparable =
         id.starts_with("O-") ||
@@ -49,7 +50,7 @@ Result<ProvenTrade> fetch_trade_voucher(client::LedgerClient& ledger, const Chai
 
 Result<ProvenTrade> fetch_referenced_trade(client::LedgerClient& ledger, const ChainId& chain,
                                            const std::string& reference) {
-    return fetch_sealed_trade(ledger, chain, "reference=" + client::percent_encode(reference));
+    return fetch_sealed_trade(ledger, chain, api::ProveTrade().reference(reference));
 }
 
 }  // namespace sanquan::trade

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "client/api/answers.h"
+#include "client/api/requests.h"
 #include "client/import/datasets/normalise.h"
 #include "client/support/pages.h"
 #include "client/support/progress.h"
@@ -14,12 +15,12 @@ namespace {
 
 // Unlike walk_pages, it takes pages of any size and copies no entry.
 template <typename Page, typename Entries, typename Take>
-Status read_list(const Session& session, Holdings& ledger, const std::string& target,
+Status read_list(const Session& session, Holdings& ledger, api::Request request,
                  Entries (Page::*list)() const, const Take& take) {
     Progress progress(session, session.say("Reading the ledger", "读取账本"));
     std::size_t count = 0;
-    for (std::string next = target;;) {
-        SANQUAN_TRY_ASSIGN(const auto page, Page::read(get_page(*ledger.client, next)));
+    for (;;) {
+        SANQUAN_TRY_ASSIGN(const auto page, Page::read(request.get_json(patient(*ledger.client))));
         for (const auto& entry : (page.*list)()) {
             take(entry);
             ++count;
@@ -29,7 +30,7 @@ Status read_list(const Session& session, Holdings& ledger, const std::string& ta
         if (cursor.empty()) {
             return {};
         }
-        next = target + "&cursor=" + client::percent_encode(cursor);
+        request.set("cursor", cursor);
     }
 }
 
@@ -59,7 +60,7 @@ Status load_entries(const Session& session, Holdings& ledger) {
         held.is_revised = entry.revisions() > 0;
         held.is_gone = entry.gone();
     };
-    SANQUAN_TRY(read_list(session, ledger, "/v1/catalogue/entries?limit=5000",
+    SANQUAN_TRY(read_list(session, ledger, api::ListCatalogueEntries().limit(5000),
                           &api::CatalogueEntryPage::entries, take));
     std::ranges::sort(ledger.datasets, {}, &HeldDataset::code);
     return {};
@@ -76,8 +77,8 @@ Status load_released_entries(const Session& session, Holdings& ledger) {
             held.owners.push_back(share.organisation());
         }
     };
-    SANQUAN_TRY(
-        read_list(session, ledger, "/v1/assets?limit=500", &api::AssetPage::assets, take_asset));
+    SANQUAN_TRY(read_list(session, ledger, api::ListAssets().limit(500), &api::AssetPage::assets,
+                          take_asset));
     const auto take_dataset = [&](const api::RecordEntry& entry) {
         const std::string key = entry.key();
         const std::string code = key.substr(key.find('/') + 1);
@@ -89,7 +90,7 @@ Status load_released_entries(const Session& session, Holdings& ledger) {
             held->digest = record.dataset().description();
         }
     };
-    return read_list(session, ledger, "/v1/records?key=dataset/&limit=500",
+    return read_list(session, ledger, api::ListRecords("dataset/").limit(500),
                      &api::RecordPage::records, take_dataset);
 }
 
@@ -105,7 +106,7 @@ Status load_parties(const Session& session, Holdings& ledger) {
         ledger.organisations[entry.id()] = {folded_names(record.name()), record.source(),
                                             record.threshold() > 0};
     };
-    SANQUAN_TRY(read_list(session, ledger, "/v1/organisations?limit=500",
+    SANQUAN_TRY(read_list(session, ledger, api::ListOrganisations().limit(500),
                           &api::OrganisationPage::organisations, take_organisation));
     const auto take_role = [&](const api::RecordEntry& entry) {
         const std::string key = entry.key();  // role/HOLDER/ROLE[/SECTOR]
@@ -119,8 +120,8 @@ Status load_parties(const Session& session, Holdings& ledger) {
         }
         ledger.sender_registers_owners |= registers_owners && holder == ledger.sender;
     };
-    return read_list(session, ledger, "/v1/records?key=role/&limit=500", &api::RecordPage::records,
-                     take_role);
+    return read_list(session, ledger, api::ListRecords("role/").limit(500),
+                     &api::RecordPage::records, take_role);
 }
 
 Status load_sectors(const Session& session, Holdings& ledger) {
@@ -132,7 +133,7 @@ Status load_sectors(const Session& session, Holdings& ledger) {
             ledger.sectors.emplace(name, code);
         }
     };
-    return read_list(session, ledger, "/v1/records?key=sector/&limit=500",
+    return read_list(session, ledger, api::ListRecords("sector/").limit(500),
                      &api::RecordPage::records, take);
 }
 
@@ -148,8 +149,7 @@ const HeldDataset* Holdings::find(const std::string& code) const {
 }
 
 Result<wire::RegisterAsset> Holdings::load_fields(const std::string& code) {
-    SANQUAN_TRY_ASSIGN(const auto answer,
-                       api::Asset::read(get_page(*client, "/v1/assets/" + code)));
+    SANQUAN_TRY_ASSIGN(const auto answer, api::get_asset(patient(*client), code));
     wire::RegisterAsset fields;
     SANQUAN_TRY(from_json(answer.dataset().dataset().json(), *fields.mutable_dataset()));
     SANQUAN_TRY(from_json(answer.details().json(), *fields.mutable_details()));
@@ -164,7 +164,7 @@ Result<bool> Holdings::is_access_set_by_hand(const Session& session, const std::
             is_by_hand = std::ranges::count(changed, "description") == 0;
         }
     };
-    SANQUAN_TRY(read_list(session, *this, "/v1/assets/" + code + "/revisions?limit=100",
+    SANQUAN_TRY(read_list(session, *this, api::ListAssetRevisions(code).limit(100),
                           &api::RevisionPage::revisions, take));
     return is_by_hand;
 }
@@ -175,8 +175,7 @@ Result<Holdings> load_holdings(Session& session, const std::string& as) {
     ledger.chain = profile->chain.id.hex();
     ledger.sender = as.empty() ? as : profile->organisation_id(as);
     SANQUAN_TRY_ASSIGN(ledger.client, open_ledger(session, as));
-    SANQUAN_TRY_ASSIGN(const auto status,
-                       api::NodeStatus::read(get_page(*ledger.client, "/v1/status")));
+    SANQUAN_TRY_ASSIGN(const auto status, api::get_status(patient(*ledger.client)));
     ledger.rules = status.rules() > kFirstRules ? kNewestRules : kFirstRules;
     auto loaded = load_entries(session, ledger);
     if (!loaded && !ledger.has_revisions()) {

@@ -3,6 +3,7 @@
 #include <cstdint>
 #include <set>
 
+#include "client/api/requests.h"
 #include "client/api/sales.h"
 #include "client/lib/lost_history.h"
 #include "client/support/pages.h"
@@ -35,12 +36,11 @@ struct BookedSalesReader {
     }
 
     // Whether the sales ended within so many pages.
-    Result<bool> walk(const std::string& filter, std::size_t pages_max) {
+    Result<bool> walk(api::GetJournal request, std::size_t pages_max) {
         std::string cursor;
         for (std::size_t pages = 0; pages < pages_max; ++pages) {
-            std::string target = "/v1/journal?kind=sale&" + filter;
-            target.append(cursor.empty() ? "" : "&cursor=").append(client::percent_encode(cursor));
-            SANQUAN_TRY_ASSIGN(const auto page, api::Tables::read(get_page(ledger, target)));
+            SANQUAN_TRY_ASSIGN(const auto page,
+                               request.kind("sale").cursor(cursor).get(patient(ledger)));
             SANQUAN_TRY_ASSIGN(const auto sales,
                                api::SaleRow::read_rows(page.tables().front().rows()));
             for (const api::SaleRow& sale : sales) {
@@ -57,10 +57,10 @@ struct BookedSalesReader {
 
     // The sender's whole history is the shorter way for a large file, but it may be far longer than a small one.
     Status read() {
-        SANQUAN_TRY_ASSIGN(const bool has_all,
-                           walk("party=" + sender, assets.size() / kAssetsPerJournalPage));
+        SANQUAN_TRY_ASSIGN(const bool has_all, walk(api::GetJournal().party(sender),
+                                                    assets.size() / kAssetsPerJournalPage));
         for (auto asset = assets.begin(); !has_all && asset != assets.end(); ++asset) {
-            SANQUAN_TRY(walk("asset=" + *asset, SIZE_MAX));
+            SANQUAN_TRY(walk(api::GetJournal().asset(*asset), SIZE_MAX));
         }
         return {};
     }

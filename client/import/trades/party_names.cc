@@ -1,6 +1,7 @@
 #include "client/import/trades/party_names.h"
 
 #include "client/api/answers.h"
+#include "client/api/requests.h"
 #include "client/import/sheets/cell_values.h"
 #include "client/support/aliases.h"
 #include "client/support/pages.h"
@@ -13,9 +14,7 @@ Status PartyNames::load_register() {
     Progress progress(session_, session_.say("Reading names", "读取机构名称"));
     std::string cursor;
     do {
-        std::string target = "/v1/organisations?limit=500";
-        target.append(cursor.empty() ? "" : "&cursor=").append(client::percent_encode(cursor));
-        const auto page = api::OrganisationPage::read(get_page(ledger_, target));
+        const auto page = api::ListOrganisations().limit(500).cursor(cursor).get(patient(ledger_));
         if (!page) {  // half a register could hide that a name is ambiguous
             return fail(Code::kUnreachable, to_string(page.error()));
         }

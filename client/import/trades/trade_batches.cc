@@ -5,6 +5,7 @@
 #include <map>
 #include <set>
 
+#include "client/api/requests.h"
 #include "client/import/trades/booking_order.h"
 #include "client/support/patience.h"
 #include "client/support/progress.h"
@@ -137,7 +138,7 @@ Status TradeBatches::dry_run(const Batch& batch) {
     }
     const boost::json::object request{{"body", to_hex(transaction.body)},
                                       {"signatures", std::move(signatures)}};
-    const auto ask = [&] { return ledger_.post("/v1/transactions:dry-run", request); };
+    const auto ask = [&] { return ledger_.post(api::DryRunTransaction::kPath, request); };
     SANQUAN_TRY_ASSIGN(const auto answer, api::DryRun::read(ask_patiently(ask)));
     return read_receipt(answer.receipt(), batch.items, TradeStatus::kReady);
 }

@@ -1,5 +1,6 @@
 #include "client/portal/local/paper_client.h"
 
+#include "client/api/requests.h"
 #include "client/lib/download_request.h"
 #include "client/lib/ledger_client.h"
 #include "client/lib/transaction_builder.h"
@@ -57,9 +58,9 @@ Result<Bytes> PaperClient::ask(const char* method, const std::string& topic,
     SANQUAN_TRY_ASSIGN(const std::string signature, sign(request));
     request.headers = {{"authorization", signature}, {"accept-language", session_.say("en", "zh")}};
     if (topic.starts_with(kOrderTopic)) {
-        const std::string order = client::encode_segment(topic.substr(kOrderTopic.size()));
+        const std::string order = topic.substr(kOrderTopic.size());
         SANQUAN_TRY_ASSIGN(const std::string standing,
-                           sign({"", "GET", "/v1/market/orders/" + order}));
+                           sign({"", "GET", api::GetOrder(order).target()}));
         request.headers.emplace_back(kStandingHeader, standing);
     }
     SANQUAN_TRY_ASSIGN(auto response, post_.ask(request));

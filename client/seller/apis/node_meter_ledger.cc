@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "client/api/requests.h"
 #include "client/seller/apis/served_apis.h"
 #include "client/support/answer.h"
 #include "ledger/codec/json_format.h"
@@ -70,11 +71,8 @@ class NodeMeterLedger final : public MeterLedger {
         if (!has_sold_calls(folder_)) {
             return page;
         }
-        SANQUAN_TRY_ASSIGN(
-            const auto answer,
-            ledger_.get_current<api::MeterPage>(
-                "/v1/meters?limit=100" +
-                (cursor.empty() ? "" : "&cursor=" + client::encode_segment(cursor))));
+        SANQUAN_TRY_ASSIGN(const auto answer,
+                           ledger_.get_current(api::ListMeters().limit(100).cursor(cursor)));
         for (const auto& meter : answer.meters()) {
             SANQUAN_TRY_ASSIGN(page.meters.emplace_back(), read_meter(meter));
         }
@@ -143,16 +141,14 @@ class NodeMeterLedger final : public MeterLedger {
     // The end of a meter hides a freeze or a revocation, which must stop its stored answers too.
     Result<Code> refusal_of_licence(const std::string& grant, Code otherwise) {
         SANQUAN_TRY_ASSIGN(const auto answer,
-                           ledger_.get_current<api::AccessAnswer>("/v1/access?calls=1&grant=" +
-                                                                  client::encode_segment(grant)));
+                           ledger_.get_current(api::GetAccess().calls(true).grant(grant)));
         const Code code = find_code(answer.code()).value_or(Code::kRefusedByLedger);
         return code == Code::kOk || code == Code::kUseCountExceeded ? otherwise : code;
     }
 
     // It starts from the ledger's own count, because an earlier claim may have arrived after its timeout.
     Result<MeterTerms> send_claim(const std::string& id, const MeterCount& count, bool closes) {
-        SANQUAN_TRY_ASSIGN(const auto answer, ledger_.get_current<api::MeterAnswer>(
-                                                  "/v1/meters/" + client::encode_segment(id)));
+        SANQUAN_TRY_ASSIGN(const auto answer, ledger_.get_current(api::GetMeter(id)));
         SANQUAN_TRY_ASSIGN(MeterTerms meter, read_meter(answer.meter()));
         std::vector<wire::Operation> operations;
         if (count.answered > meter.claimed) {

@@ -7,6 +7,7 @@
 #include <string>
 #include <utility>
 
+#include "client/api/requests.h"
 #include "client/lib/take_text.h"
 #include "client/seller/apis/served_apis.h"
 #include "client/seller/storage/samples.h"
@@ -22,7 +23,7 @@ tl::unexpected<Error> routes_not_shown() {
 // On this path a node takes a delivery key for a visitor, so the node itself decides what visitors see.
 Result<std::set<std::string>> load_public_route_names(LedgerLink& ledger, const std::string& asset,
                                                       const std::string& id) {
-    const auto answer = ledger.get_current<api::ListingAnswer>("/v1/market/listings/" + id);
+    const auto answer = ledger.get_current(api::GetListing(id));
     if (!answer) {
         SANQUAN_TRY(ledger.check_ready());
         return routes_not_shown();
@@ -41,14 +42,10 @@ Result<std::set<std::string>> load_public_route_names(LedgerLink& ledger, const 
 
 // Before its first listing, the offices may not have graded the asset yet.
 Status check_ever_listed(LedgerLink& ledger, const std::string& asset) {
-    const std::string target = fmt::format("/v1/services/{}/assets?limit=1&asset={}",
-                                           client::encode_segment(ledger.seller()), asset);
+    auto request = api::ListServedAssets(ledger.seller()).limit(1).asset(asset);
     std::string cursor;
     do {
-        SANQUAN_TRY_ASSIGN(
-            const auto page,
-            ledger.get_current<api::ServedAssetPage>(
-                target + (cursor.empty() ? "" : "&cursor=" + client::encode_segment(cursor))));
+        SANQUAN_TRY_ASSIGN(const auto page, ledger.get_current(request.cursor(cursor)));
         if (!page.assets().empty()) {
             return {};
         }

@@ -4,6 +4,7 @@
 
 #include <algorithm>
 
+#include "client/api/requests.h"
 #include "client/lib/take_text.h"
 #include "client/seller/storage/samples.h"
 #include "client/support/answer.h"
@@ -12,8 +13,8 @@
 namespace sanquan::seller {
 
 std::string OpenRequest::node_target() const {
-    return "/v1/open/" + client::encode_segment(asset) +
-           (edition == 0 ? "" : fmt::format("?edition={}", edition));
+    api::GetOpenFile request(asset);
+    return (edition == 0 ? request : request.edition(edition)).target();
 }
 
 std::string OpenRequest::service_target() const {

@@ -7,6 +7,7 @@
 #include <map>
 #include <utility>
 
+#include "client/api/requests.h"
 #include "client/seller/storage/samples.h"
 
 namespace sanquan::seller {
@@ -85,8 +86,7 @@ boost::json::object Host::list_files(const HostRequest& asked) {
 Status Host::remove(const HostRequest& asked) {
     const bool takes_all = asked.verb == HostRequest::Verb::kRemoveAll;
     if (takes_all) {
-        SANQUAN_TRY_ASSIGN(const auto service,
-                           ledger_.get_current<api::ServiceAnswer>("/v1/services/" + asked.seller));
+        SANQUAN_TRY_ASSIGN(const auto service, ledger_.get_current(api::GetService(asked.seller)));
         if (service.host() == ledger_.seller()) {
             return fail(Code::kForbidden, "leave this host first: `sanquan trade end-hosting`");
         }

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "client/api/requests.h"
 #include "client/support/answer.h"
 
 namespace sanquan::seller {
@@ -94,9 +95,7 @@ void KeyReleaser::watch_orders(const std::stop_token& stop) {
 }
 
 Status KeyReleaser::look_at(const std::string& order, const std::stop_token& stop) {
-    SANQUAN_TRY_ASSIGN(const auto answer,
-                       ledger_.get_current<api::OrderAnswer>("/v1/market/orders/" +
-                                                             client::encode_segment(order)));
+    SANQUAN_TRY_ASSIGN(const auto answer, ledger_.get_current(api::GetOrder(order)));
     const auto status = answer.order().status();
     if (status == api::OrderStatus::kSettled || status == api::OrderStatus::kRefunded) {
         forget(order);
@@ -136,8 +135,7 @@ Status KeyReleaser::sign_release(const OrderKey& key, const api::OrderAnswer& an
     }
     // The dry run. It needs no key, which the node would otherwise see.
     SANQUAN_TRY_ASSIGN(const auto dry_run,
-                       ledger_.get_current<api::AccessAnswer>("/v1/access?sealed=true&order=" +
-                                                              client::encode_segment(key.order)));
+                       ledger_.get_current(api::GetAccess().sealed(true).order(key.order)));
     if (dry_run.code() != "OK") {
         return fail(find_code(dry_run.code()).value_or(Code::kRefusedByLedger),
                     "the key stays secret");

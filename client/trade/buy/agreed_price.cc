@@ -3,6 +3,7 @@
 #include <string>
 #include <utility>
 
+#include "client/api/requests.h"
 #include "client/support/answer.h"
 #include "client/trade/buy/all_pages.h"
 #include "ledger/codec/json_format.h"
@@ -12,17 +13,17 @@ namespace {
 
 // Each negotiation leaves a reference of its buyer, so most buyers need not look through all negotiations.
 bool has_never_negotiated(Buyer& buyer) {
-    const auto page = api::RecordPage::read(
-        buyer.ledger.get("/v1/records?limit=1&key=reference/" + buyer.id() + "/negotiation/"));
+    const auto page =
+        api::ListRecords("reference/" + buyer.id() + "/negotiation/").limit(1).get(buyer.ledger);
     return page && page->records().empty() && page->next_cursor().empty();
 }
 
 // The record is empty if there is none. Nodes of every release answer these requests.
 Result<wire::NegotiationRecord> load_best_negotiation(Buyer& buyer, const std::string& listing) {
     wire::NegotiationRecord best;
-    SANQUAN_TRY_ASSIGN(
-        const auto entries,
-        load_all_pages(buyer, "/v1/records?limit=200&key=negotiation/", &api::RecordPage::records));
+    SANQUAN_TRY_ASSIGN(const auto entries,
+                       load_all_pages(buyer, api::ListRecords("negotiation/").limit(200),
+                                      &api::RecordPage::records));
     for (const auto& entry : entries) {
         wire::NegotiationRecord one;
         SANQUAN_TRY(read_record(entry.record().json(), one));

@@ -2,6 +2,7 @@
 
 #include <utility>
 
+#include "client/api/requests.h"
 #include "client/lib/ledger_client.h"
 #include "client/support/directory.h"
 
@@ -22,8 +23,7 @@ Error Buyer::refusal_of(const Sent& sent) const { return {sent.refusal, adviser.
 Result<std::string> find_by_reference(Buyer& buyer, const std::string& kind,
                                       const std::string& reference) {
     const std::string key = "reference/" + buyer.id() + '/' + kind + '/' + reference;
-    const auto answer =
-        api::RecordPage::read(buyer.ledger.get("/v1/records?key=" + client::percent_encode(key)));
+    const auto answer = api::list_records(buyer.ledger, key);
     if (!answer) {
         return answer.error().code == Code::kNotFound ? Result<std::string>(std::string())
                                                       : tl::unexpected(answer.error());
@@ -37,8 +37,7 @@ Result<std::string> find_by_reference(Buyer& buyer, const std::string& kind,
 }
 
 Result<Service> load_service(Buyer& buyer, const std::string& seller) {
-    SANQUAN_TRY_ASSIGN(const auto answer, api::ServiceAnswer::read(buyer.ledger.get(
-                                              "/v1/services/" + client::percent_encode(seller))));
+    SANQUAN_TRY_ASSIGN(const auto answer, api::get_service(buyer.ledger, seller));
     if (answer.service().empty()) {
         return buyer.stop(Code::kNoService, BuyObstacle::kNoService, {seller});
     }

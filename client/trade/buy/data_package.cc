@@ -9,6 +9,7 @@
 #include <system_error>
 #include <utility>
 
+#include "client/api/requests.h"
 #include "client/inspect/scan/cell_type.h"
 #include "client/support/answer.h"
 #include "client/support/read_file.h"
@@ -100,7 +101,7 @@ class PackageUpdate {
         while (after_ < series_.count) {
             SANQUAN_TRY_ASSIGN(
                 const EditionPage page,
-                load_editions(buyer_, asset_, fmt::format("after={0}&limit=200", after_)));
+                load_editions(buyer_, api::ListEditions(asset_).after(after_).limit(200)));
             for (const Edition& edition : page.editions) {
                 const wire::EditionRecord& record = edition.record;
                 boost::json::object& one = known_[record.number()];

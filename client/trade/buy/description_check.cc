@@ -2,8 +2,8 @@
 
 #include <optional>
 
+#include "client/api/requests.h"
 #include "client/inspect/differences.h"
-#include "client/lib/ledger_client.h"
 #include "client/trade/buy/ordered_inspections.h"
 #include "ledger/crypto/digest.h"
 
@@ -42,10 +42,8 @@ Result<std::optional<SignedInspection>> load_ordered_inspection(Buyer& buyer, co
 }
 
 Result<Bytes> load_consented_sample(Buyer& buyer, const Order& order) {
-    SANQUAN_TRY_ASSIGN(
-        const auto access,
-        api::AccessAnswer::read(buyer.ledger.get("/v1/access?sample=true&asset=" +
-                                                 client::percent_encode(order.record.asset()))));
+    SANQUAN_TRY_ASSIGN(const auto access,
+                       api::GetAccess().sample(true).asset(order.record.asset()).get(buyer.ledger));
     SANQUAN_TRY_ASSIGN(DownloadPlan plan, plan_download(buyer, download_of(order)));
     plan.what.asset = order.record.asset();
     plan.on_progress = [](const std::string& /*trouble*/) {};

@@ -3,16 +3,12 @@
 #include <algorithm>
 #include <utility>
 
-#include "client/lib/ledger_client.h"
+#include "client/api/requests.h"
 #include "client/support/answer.h"
 #include "client/trade/buy/holding.h"
 
 namespace sanquan::trade {
 namespace {
-
-std::string editions_target(const std::string& asset) {
-    return "/v1/assets/" + client::percent_encode(asset) + "/editions";
-}
 
 Result<Edition> read_edition(const api::Edition& shown) {
     Edition edition;
@@ -32,12 +28,8 @@ bool is_newer_edition(const Edition& one, const Edition& other) {
 
 }  // namespace
 
-Result<EditionPage> load_editions(Buyer& buyer, const std::string& asset, const std::string& query,
-                                  const std::string& grant) {
-    SANQUAN_TRY_ASSIGN(const auto answer,
-                       api::EditionPage::read(buyer.ledger.get(
-                           editions_target(asset) + '?' + query +
-                           (grant.empty() ? "" : "&grant=" + client::percent_encode(grant)))));
+Result<EditionPage> load_editions(Buyer& buyer, api::ListEditions request) {
+    SANQUAN_TRY_ASSIGN(const auto answer, request.get(buyer.ledger));
     EditionPage page;
     for (const auto& shown : answer.editions()) {
         SANQUAN_TRY_ASSIGN(page.editions.emplace_back(), read_edition(shown));
@@ -59,9 +51,7 @@ Result<EditionPage> load_editions(Buyer& buyer, const std::string& asset, const 
 Result<Edition> load_edition(Buyer& buyer, const std::string& asset, std::uint32_t number,
                              const std::string& grant) {
     SANQUAN_TRY_ASSIGN(const auto answer,
-                       api::EditionAnswer::read(buyer.ledger.get(
-                           editions_target(asset) + '/' + std::to_string(number) +
-                           (grant.empty() ? "" : "?grant=" + client::percent_encode(grant)))));
+                       api::GetEdition(asset, number).grant(grant).get(buyer.ledger));
     return read_edition(answer.edition());
 }
 
@@ -71,10 +61,11 @@ Result<std::optional<Edition>> find_edition_with(Buyer& buyer, const std::string
         if (search.before == 0) {
             return std::nullopt;
         }
-        const std::string cursor =
-            search.before == UINT32_MAX ? "" : "&before=" + std::to_string(search.before);
-        SANQUAN_TRY_ASSIGN(const auto page,
-                           load_editions(buyer, asset, "newest=true&limit=200" + cursor));
+        auto request = api::ListEditions(asset).newest(true).limit(200);
+        if (search.before != UINT32_MAX) {
+            request.before(search.before);
+        }
+        SANQUAN_TRY_ASSIGN(const auto page, load_editions(buyer, request));
         for (const Edition& edition : page.editions) {
             search.seen.emplace(edition.record.content(), edition);
         }
@@ -85,7 +76,7 @@ Result<std::optional<Edition>> find_edition_with(Buyer& buyer, const std::string
 
 Result<SeriesHead> load_series_head(Buyer& buyer, const std::string& asset) {
     SANQUAN_TRY_ASSIGN(const EditionPage page,
-                       load_editions(buyer, asset, "limit=1&after=" + std::to_string(UINT32_MAX)));
+                       load_editions(buyer, api::ListEditions(asset).limit(1).after(UINT32_MAX)));
     return page.series;
 }
 
@@ -94,9 +85,9 @@ Result<SeriesHead> load_series_head(Buyer& buyer, const std::string& asset) {
 Result<std::optional<Edition>> find_newest_edition(Buyer& buyer, const std::string& asset,
                                                    const std::string& grant) {
     std::optional<Edition> best;
-    std::string query = "newest=true&limit=10";
+    auto request = api::ListEditions(asset).newest(true).limit(10);
     for (std::uint32_t before = UINT32_MAX;;) {
-        auto page = load_editions(buyer, asset, query, grant);
+        auto page = load_editions(buyer, request.grant(grant));
         if (!page) {
             const bool is_unknown = page.error().code == Code::kNotFound;
             return is_unknown ? Result<std::optional<Edition>>(best) : tl::unexpected(page.error());
@@ -115,7 +106,7 @@ Result<std::optional<Edition>> find_newest_edition(Buyer& buyer, const std::stri
             return best;
         }
         before = page->next;
-        query = "newest=true&limit=200&before=" + std::to_string(before);
+        request.limit(200).before(before);
     }
 }
 

@@ -7,6 +7,7 @@
 #include <string>
 #include <vector>
 
+#include "client/api/requests.h"
 #include "client/trade/buy/buyer.h"
 #include "ledger/codec/edition.pb.h"
 
@@ -47,9 +48,8 @@ struct EditionPage {
     std::uint32_t next = 0;  // where the next page begins; 0 on the last one
 };
 
-// `query` holds the parameters of the API. With a `grant`, each edition says whether that licence includes it.
-Result<EditionPage> load_editions(Buyer& buyer, const std::string& asset, const std::string& query,
-                                  const std::string& grant = {});
+// If the request names a `grant`, each edition says whether that licence includes it.
+Result<EditionPage> load_editions(Buyer& buyer, api::ListEditions request);
 Result<Edition> load_edition(Buyer& buyer, const std::string& asset, std::uint32_t number,
                              const std::string& grant = {});
 

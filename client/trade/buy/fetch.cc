@@ -4,6 +4,7 @@
 #include <cstddef>
 #include <utility>
 
+#include "client/api/requests.h"
 #include "client/lib/ledger_client.h"
 #include "client/seller/delivery/open_request.h"
 #include "client/support/answer.h"
@@ -41,14 +42,12 @@ struct Asking {
     std::uint32_t edition = 0;
 };
 
-Result<Access> load_access(Buyer& buyer, const Asking& asking, const std::string& question,
+Result<Access> load_access(Buyer& buyer, const Asking& asking, api::GetAccess question,
                            const std::string& use = {}) {
-    SANQUAN_TRY_ASSIGN(
-        const auto answer,
-        api::AccessAnswer::read(buyer.ledger.get(
-            "/v1/access?" + question +
-            (asking.edition == 0 ? "" : "&edition=" + std::to_string(asking.edition)) +
-            (use.empty() ? "" : "&use=" + client::percent_encode(use)))));
+    if (asking.edition != 0) {
+        question.edition(asking.edition);
+    }
+    SANQUAN_TRY_ASSIGN(const auto answer, question.use(use).get(buyer.ledger));
     Access access;
     access.code = find_code(answer.code()).value_or(Code::kBadAnswer);
     access.what.seller = answer.seller();
@@ -69,9 +68,7 @@ Result<Access> load_access(Buyer& buyer, const Asking& asking, const std::string
 
 // A licence is not the answer for an asset that is stopped, or for its owner.
 Result<Code> find_deeper_refusal(Buyer& buyer, const std::string& asset, Code code) {
-    SANQUAN_TRY_ASSIGN(const auto rights,
-                       api::RightsPage::read(
-                           buyer.ledger.get("/v1/rights?asset=" + client::percent_encode(asset))));
+    SANQUAN_TRY_ASSIGN(const auto rights, api::get_rights(buyer.ledger, asset));
     if (const std::string state = rights.state(); state != "OK") {
         return find_code(state).value_or(code);
     }
@@ -105,8 +102,7 @@ Result<Access> find_visitors_access(Buyer& buyer, const Asking& asking, const st
 
 // Whether the owners have ever consented that this member receives the file.
 bool was_named_recipient(Buyer& buyer, const std::string& asset) {
-    const auto page = api::DataHolderPage::read(
-        buyer.ledger.get("/v1/assets/" + client::encode_segment(asset) + "/holders?limit=200"));
+    const auto page = api::ListDataHolders(asset).limit(200).get(buyer.ledger);
     return page && std::ranges::any_of(page->holders(), [&](const api::DataHolder& one) {
                return one.holder() == buyer.id() && one.role_text() != "host";
            });
@@ -123,9 +119,8 @@ Result<std::optional<Access>> find_operators_access(Buyer& buyer, const Asking& 
             grant.grant().grantor() == buyer.id() || ++tried > kLicencesTriedMax) {
             continue;
         }
-        SANQUAN_TRY_ASSIGN(
-            Access access,
-            load_access(buyer, asking, "grant=" + client::percent_encode(grant.id())));
+        SANQUAN_TRY_ASSIGN(Access access,
+                           load_access(buyer, asking, api::GetAccess().grant(grant.id())));
         access.is_operators = true;
         if (access.code == Code::kOk) {
             return access;
@@ -149,26 +144,24 @@ Result<Access> find_access_to_asset(Buyer& buyer, const Asking& asking, const st
     if (buyer.is_visitor()) {
         return find_visitors_access(buyer, asking, code);
     }
-    const std::string asset = "asset=" + client::percent_encode(code);
     // An owner's download must be signed, so the ledger offers it only for a key.
     const SigningKey* key = buyer.ledger.member().key;
     SANQUAN_TRY_ASSIGN(
         Access best,
-        load_access(buyer, asking, key == nullptr ? asset : asset + "&key=" + key->id().hex()));
+        load_access(buyer, asking,
+                    api::GetAccess().asset(code).key(key == nullptr ? "" : key->id().hex())));
     if (best.code == Code::kOk) {
         return best;
     }
     SANQUAN_TRY_ASSIGN(const auto rights,
-                       api::RightsPage::read(buyer.ledger.get("/v1/rights?" + asset + "&holder=" +
-                                                              client::percent_encode(buyer.id()))));
+                       api::GetRights(code).holder(buyer.id()).get(buyer.ledger));
     std::size_t tried = 0;
     for (const auto& grant : rights.grants()) {
         if (grant.grant().right() != api::Right::kUsage || ++tried > kLicencesTriedMax) {
             continue;
         }
-        SANQUAN_TRY_ASSIGN(
-            Access access,
-            load_access(buyer, asking, "grant=" + client::percent_encode(grant.id())));
+        SANQUAN_TRY_ASSIGN(Access access,
+                           load_access(buyer, asking, api::GetAccess().grant(grant.id())));
         if (access.code == Code::kOk) {
             return access;
         }
@@ -200,7 +193,7 @@ Result<Access> find_access(Buyer& buyer, const Asking& asking, std::string what)
     if (what.starts_with("O-") || what.starts_with("G-")) {
         return load_access(
             buyer, asking,
-            (what.starts_with("O-") ? "order=" : "grant=") + client::percent_encode(what));
+            what.starts_with("O-") ? api::GetAccess().order(what) : api::GetAccess().grant(what));
     }
     return find_access_to_asset(buyer, asking, what);
 }
@@ -220,9 +213,7 @@ Result<wire::Money> price_of_use(const wire::Constraint& constraint) {
 // What the options leave out comes from the licence and its order.
 Result<wire::RecordUse> make_use(Buyer& buyer, const FetchOptions& options,
                                  const std::string& grant) {
-    SANQUAN_TRY_ASSIGN(const auto answer,
-                       api::RecordPage::read(buyer.ledger.get(
-                           "/v1/records?key=" + client::percent_encode("grant/" + grant))));
+    SANQUAN_TRY_ASSIGN(const auto answer, api::list_records(buyer.ledger, "grant/" + grant));
     wire::GrantRecord licence;
     for (const auto& found : answer.records()) {
         SANQUAN_TRY(from_json(found.record().json(), licence));
@@ -305,9 +296,8 @@ void record_entrusted_fetch(Buyer& buyer, const FetchReport& report) {
     use.set_action(wire::AGGREGATE);
     use.set_count(1);
     use.set_reference(fetch_reference(use.grant(), std::max(report.edition, 1U)));
-    if (const auto known = api::RecordPage::read(buyer.ledger.get(
-            "/v1/records?key=" +
-            client::percent_encode("reference/" + buyer.id() + "/use/" + use.reference())));
+    if (const auto known =
+            api::list_records(buyer.ledger, "reference/" + buyer.id() + "/use/" + use.reference());
         known && !known->records().empty()) {
         return;
     }
@@ -441,8 +431,7 @@ bool is_taken_back(Code code) {
 }
 
 api::Provision find_provision_of(Buyer& buyer, const std::string& asset) {
-    const auto answer = api::ProvisionAnswer::read(
-        buyer.ledger.get("/v1/assets/" + client::encode_segment(asset) + "/provision"));
+    const auto answer = api::get_provision(buyer.ledger, asset);
     return answer ? answer->provision() : api::Provision();
 }
 

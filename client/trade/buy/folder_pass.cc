@@ -7,6 +7,7 @@
 #include <map>
 #include <utility>
 
+#include "client/api/requests.h"
 #include "client/support/progress.h"
 #include "client/trade/buy/edition_folder.h"
 
@@ -73,8 +74,8 @@ class FolderPass {
     }
 
     Result<EditionPage> load_page(std::uint32_t after, std::uint32_t limit = kEditionsPerPage) {
-        return load_editions(buyer_, asset_, fmt::format("after={0}&limit={1}", after, limit),
-                             newest_grant());
+        return load_editions(
+            buyer_, api::ListEditions(asset_).after(after).limit(limit).grant(newest_grant()));
     }
 
     // Reads the editions above `after`, up to `last`. `page` is the first page of them.

@@ -6,7 +6,7 @@
 #include <utility>
 #include <vector>
 
-#include "client/lib/ledger_client.h"
+#include "client/api/requests.h"
 #include "client/support/answer.h"
 #include "client/trade/buy/renewal.h"
 
@@ -59,10 +59,8 @@ class Follower {
     // The buyer has complained, or somebody has ended the licence, so only the buyer may decide to pay again.
     Status check_undisturbed(const Holding& holding) {
         SANQUAN_TRY_ASSIGN(const Order order, load_order(buyer_, holding.renews()));
-        SANQUAN_TRY_ASSIGN(
-            const auto access,
-            api::AccessAnswer::read(buyer_.ledger.get(
-                "/v1/access?grant=" + client::percent_encode(order.record.usage_grant()))));
+        SANQUAN_TRY_ASSIGN(const auto access,
+                           api::GetAccess().grant(order.record.usage_grant()).get(buyer_.ledger));
         const bool is_revoked = find_code(access.code()) == Code::kGrantRevoked;
         return is_revoked || order.is_disputed()
                    ? buyer_.stop(is_revoked ? Code::kGrantRevoked : Code::kOrderDisputed,

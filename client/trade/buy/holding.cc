@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <cstddef>
 
-#include "client/lib/ledger_client.h"
+#include "client/api/requests.h"
 #include "client/trade/buy/all_pages.h"
 #include "client/trade/buy/order.h"
 #include "ledger/model/references.h"
@@ -30,8 +30,7 @@ Result<Holding> load_holding(Buyer& buyer, const std::string& asset) {
     if (buyer.is_visitor()) {
         return Holding();
     }
-    const auto answer = api::HoldingPage::read(
-        buyer.ledger.get("/v1/holdings?asset=" + client::percent_encode(asset)));
+    const auto answer = api::ListHoldings().asset(asset).get(buyer.ledger);
     if (!answer) {
         return answer.error().code == Code::kNotFound ? Result<Holding>(Holding())
                                                       : tl::unexpected(answer.error());
@@ -40,7 +39,7 @@ Result<Holding> load_holding(Buyer& buyer, const std::string& asset) {
 }
 
 Result<std::vector<Holding>> load_holdings(Buyer& buyer) {
-    SANQUAN_TRY_ASSIGN(const auto found, load_all_pages(buyer, "/v1/holdings?limit=200",
+    SANQUAN_TRY_ASSIGN(const auto found, load_all_pages(buyer, api::ListHoldings().limit(200),
                                                         &api::HoldingPage::holdings));
     std::vector<Holding> holdings;
     holdings.reserve(found.size());

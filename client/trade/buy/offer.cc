@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "client/lib/ledger_client.h"
+#include "client/api/requests.h"
 #include "client/support/answer.h"
 #include "ledger/base/number.h"
 #include "ledger/codec/json_format.h"
@@ -87,9 +87,7 @@ bool has_dearer_calls(const wire::CallOffer& calls, const wire::CallOffer& known
 }  // namespace
 
 Result<Offer> load_offer(Buyer& buyer, const std::string& listing) {
-    SANQUAN_TRY_ASSIGN(const auto answer,
-                       api::ListingAnswer::read(buyer.ledger.get("/v1/market/listings/" +
-                                                                 client::percent_encode(listing))));
+    SANQUAN_TRY_ASSIGN(const auto answer, api::get_listing(buyer.ledger, listing));
     Offer offer;
     offer.id = listing;
     offer.listing = answer.listing();
@@ -133,8 +131,7 @@ bool is_dearer(const Offer& offer, const Offer& earlier) {
 }
 
 Result<api::OwnPurchase> load_own_purchase(Buyer& buyer, const std::string& listing) {
-    return api::OwnPurchase::read(
-        buyer.ledger.get("/v1/market/listings/" + client::percent_encode(listing) + "/purchase"));
+    return api::get_own_purchase(buyer.ledger, listing);
 }
 
 Status check_max_price(const Session& session, const std::optional<TypedMoney>& limit,

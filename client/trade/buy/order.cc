@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "client/api/requests.h"
 #include "client/lib/ledger_client.h"
 #include "client/support/answer.h"
 
@@ -17,8 +18,7 @@ tl::unexpected<Error> no_such_order(const Session& session, const std::string& r
 }
 
 Result<Order> load_order(Buyer& buyer, const std::string& id) {
-    SANQUAN_TRY_ASSIGN(const auto answer, api::OrderAnswer::read(buyer.ledger.get(
-                                              "/v1/market/orders/" + client::percent_encode(id))));
+    SANQUAN_TRY_ASSIGN(const auto answer, api::get_order(buyer.ledger, id));
     Order order;
     SANQUAN_TRY(read_record(answer.order().json(), order.record));
     SANQUAN_TRY(read_record(answer.sealed().json(), order.seal));

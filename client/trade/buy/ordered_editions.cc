@@ -4,6 +4,7 @@
 
 #include <cstdint>
 
+#include "client/api/requests.h"
 #include "client/lib/ledger_client.h"
 #include "client/trade/buy/editions.h"
 #include "client/trade/buy/ordered_inspections.h"
@@ -51,10 +52,11 @@ Status receive_ordered_editions(Buyer& buyer, const Order& order, const ReceiveO
                                 EditionFolder& folder, DescriptionCheck& check) {
     OrderedDescriptions ordered{{buyer.ledger, order}, PromiseCheck(buyer)};
     for (std::uint32_t after = 0;;) {
-        SANQUAN_TRY_ASSIGN(const EditionPage page,
-                           load_editions(buyer, order.record.asset(),
-                                         fmt::format("after={0}&limit=200&order={1}", after,
-                                                     client::percent_encode(order.id()))));
+        SANQUAN_TRY_ASSIGN(
+            const EditionPage page,
+            load_editions(
+                buyer,
+                api::ListEditions(order.record.asset()).after(after).limit(200).order(order.id())));
         for (const Edition& edition : page.editions) {
             // A seller need not keep what it has withdrawn or corrected.
             if (edition.included != Code::kOk || edition.is_held_back() ||

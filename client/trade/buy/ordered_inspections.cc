@@ -4,8 +4,8 @@
 #include <cstdint>
 #include <string>
 
+#include "client/api/requests.h"
 #include "client/inspect/signed_details.h"
-#include "client/lib/ledger_client.h"
 #include "ledger/base/number.h"
 
 namespace sanquan::trade {
@@ -38,13 +38,11 @@ bool stood_before(const api::StatementRecord& statement, std::uint64_t moment_ms
 Result<std::vector<api::StatementRecord>> load_asset_statements(Ledger& ledger,
                                                                 const std::string& form,
                                                                 const std::string& asset) {
-    const std::string target =
-        "/v1/statements?form=" + form + "&subject=" + client::percent_encode("asset/" + asset);
+    auto request = api::ListStatements().form(form).subject("asset/" + asset);
     std::vector<api::StatementRecord> statements;
     std::string cursor;
     for (bool has_more = true; has_more; has_more = !cursor.empty()) {
-        const auto page = api::StatementPage::read(ledger.get(
-            target + (cursor.empty() ? "" : "&cursor=" + client::percent_encode(cursor))));
+        const auto page = request.cursor(cursor).get(ledger);
         if (!page && page.error().code == Code::kNotFound) {
             break;
         }

@@ -6,6 +6,7 @@
 #include <tuple>
 #include <utility>
 
+#include "client/api/requests.h"
 #include "client/lib/ledger_client.h"
 #include "client/support/file_digest.h"
 #include "client/support/patience.h"
@@ -314,8 +315,7 @@ class Purchase {
         if (is_present) {
             return {};
         }
-        const auto access = api::AccessAnswer::read(
-            buyer_.ledger.get("/v1/access?order=" + client::percent_encode(order_.id())));
+        const auto access = api::GetAccess().order(order_.id()).get(buyer_.ledger);
         const Bytes content = from_hex(access ? access->fingerprint() : "").value_or(Bytes());
         if (!content.empty() && content != order_.record.delivered()) {
             order_.content = content;

@@ -6,7 +6,7 @@
 #include <memory>
 #include <utility>
 
-#include "client/lib/ledger_client.h"
+#include "client/api/requests.h"
 #include "client/support/answer.h"
 #include "client/trade/buy/agreed_price.h"
 #include "client/trade/buy/all_pages.h"
@@ -37,7 +37,8 @@ Result<Code> try_order(Buyer& buyer, const wire::PlaceOrder& order) {
     boost::json::object dry_run;
     dry_run["sender"] = buyer.id();
     dry_run["operations"].emplace_array().emplace_back(std::move(operation));
-    const auto answer = api::DryRun::read(buyer.ledger.post("/v1/transactions:dry-run", dry_run));
+    const auto answer =
+        api::DryRun::read(buyer.ledger.post(api::DryRunTransaction::kPath, dry_run));
     if (!answer) {
         return info(answer.error().code).group == CodeGroup::kOperating
                    ? tl::unexpected(answer.error())
@@ -98,10 +99,9 @@ Status complete_quote(Buyer& buyer, const OrderOptions& options, const std::stri
 }
 
 Result<std::vector<Offer>> load_plans(Buyer& buyer, const std::string& asset) {
-    SANQUAN_TRY_ASSIGN(const auto listings, load_all_pages(buyer,
-                                                           "/v1/market/listings?open=true&asset=" +
-                                                               client::percent_encode(asset),
-                                                           &api::ListingPage::listings));
+    SANQUAN_TRY_ASSIGN(const auto listings,
+                       load_all_pages(buyer, api::ListListings().open(true).asset(asset),
+                                      &api::ListingPage::listings));
     std::vector<Offer> plans;
     for (const auto& listing : listings) {
         SANQUAN_TRY_ASSIGN(plans.emplace_back(), load_offer(buyer, listing.id()));

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "client/lib/ledger_client.h"
+#include "client/api/requests.h"
 #include "client/support/answer.h"
 #include "client/support/directory.h"
 #include "client/trade/buy/agreed_price.h"
@@ -184,8 +184,7 @@ Result<std::uint64_t> MeterSupply::load_uses_left(const Order& order) {
     }
     const std::string& id = order.id();
     SANQUAN_TRY_ASSIGN(const auto access,
-                       api::AccessAnswer::read(buyer_.ledger.get("/v1/access?calls=1&order=" +
-                                                                 client::percent_encode(id))));
+                       api::GetAccess().calls(true).order(id).get(buyer_.ledger));
     const bool is_counted = access.has_uses_left();
     const std::uint64_t left = is_counted ? access.uses_left() : kCallsOfMeterMax;
     const Code code = find_code(access.code()).value_or(Code::kBadAnswer);

@@ -3,7 +3,7 @@
 #include <filesystem>
 #include <system_error>
 
-#include "client/lib/download_request.h"
+#include "client/api/requests.h"
 #include "client/support/open_file.h"
 #include "client/support/patience.h"
 #include "client/support/progress.h"
@@ -55,9 +55,7 @@ Amount Meter::rest() const {
 }
 
 Result<Meter> load_meter(Buyer& buyer, const std::string& id) {
-    SANQUAN_TRY_ASSIGN(
-        const auto answer,
-        api::MeterAnswer::read(buyer.ledger.get("/v1/meters/" + client::encode_segment(id))));
+    SANQUAN_TRY_ASSIGN(const auto answer, api::get_meter(buyer.ledger, id));
     return Meter{answer.meter()};
 }
 

@@ -4,6 +4,7 @@
 #include <set>
 #include <string>
 
+#include "client/api/requests.h"
 #include "client/import/catalogues/text.h"
 #include "client/trade/sell/sale_records.h"
 
@@ -35,9 +36,8 @@ void adopt_entry(const std::string& code, Sale& sale) {
 
 Status find_catalogue_entries(const Session& session, Ledger& ledger, std::vector<Sale>& sales) {
     const std::string& id = ledger.member().id;
-    SANQUAN_TRY_ASSIGN(const auto entries,
-                       load_list(ledger, "/v1/assets?limit=500&owner=" + client::percent_encode(id),
-                                 &api::AssetPage::assets, kEveryPage));
+    SANQUAN_TRY_ASSIGN(const auto entries, load_list(ledger, api::ListAssets().limit(500).owner(id),
+                                                     &api::AssetPage::assets, kEveryPage));
     CodesByWords by_identifier;
     CodesByWords by_title;
     for (const auto& entry : entries) {

@@ -1,5 +1,6 @@
 #include "client/trade/provide/entrusted_data.h"
 
+#include "client/api/requests.h"
 #include "client/support/answer.h"
 #include "client/trade/sell/sale_records.h"
 #include "ledger/codec/state_party.pb.h"
@@ -7,8 +8,9 @@
 namespace sanquan::trade {
 
 Result<std::map<std::string, std::string>> load_sector_platforms(Ledger& ledger) {
-    SANQUAN_TRY_ASSIGN(const auto entries, load_list(ledger, "/v1/records?key=franchise/&limit=100",
-                                                     &api::RecordPage::records));
+    SANQUAN_TRY_ASSIGN(
+        const auto entries,
+        load_list(ledger, api::ListRecords("franchise/").limit(100), &api::RecordPage::records));
     const std::uint64_t now_ms = ledger.time().value;
     std::map<std::string, std::string> platforms;
     for (const auto& entry : entries) {
@@ -26,7 +28,7 @@ Result<std::map<std::string, std::string>> load_sector_platforms(Ledger& ledger)
 }
 
 Result<std::vector<api::Provision>> load_entrusted(Ledger& ledger) {
-    return load_list(ledger, "/v1/provisions?way=entrusted&limit=100",
+    return load_list(ledger, api::ListProvisions().way("entrusted").limit(100),
                      &api::ProvisionPage::provisions, kEveryPage);
 }
 

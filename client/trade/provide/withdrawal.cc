@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "client/api/requests.h"
 #include "client/support/answer.h"
 #include "client/trade/sell/provision_plan.h"
 #include "client/trade/sell/sale_records.h"
@@ -31,10 +32,9 @@ void end_holding(const api::DataHolder& holder, const ProvisionWithdrawal& reque
 }
 
 // SECURITY: of the node's proposal, only the ids of statements and grants are used.
-Result<std::vector<wire::Operation>> entrusting_endings(Ledger& ledger, const std::string& path,
+Result<std::vector<wire::Operation>> entrusting_endings(Ledger& ledger, const std::string& asset,
                                                         const std::string& reason) {
-    SANQUAN_TRY_ASSIGN(const auto answer,
-                       api::ProvisionAnswer::read(ledger.get(path + "/provision")));
+    SANQUAN_TRY_ASSIGN(const auto answer, api::get_provision(ledger, asset));
     std::vector<wire::Operation> operations{
         statement_ending(answer.provision().statement(), reason)};
     for (const auto& entry : answer.provision().withdrawal()) {
@@ -55,11 +55,10 @@ Result<std::vector<wire::Operation>> entrusting_endings(Ledger& ledger, const st
 
 Result<std::vector<wire::Operation>> plan_withdrawal(const Session& session, Ledger& ledger,
                                                      const ProvisionWithdrawal& request) {
-    const std::string path = "/v1/assets/" + client::percent_encode(request.asset);
-    SANQUAN_TRY_ASSIGN(const auto steps, api::AssetSteps::read(ledger.get(path + "/steps")));
+    SANQUAN_TRY_ASSIGN(const auto steps, api::get_steps(ledger, request.asset));
     if (const auto stated = steps.provision().entrusting();
         !stated.empty() && (request.party.empty() || request.party == stated.platform())) {
-        return entrusting_endings(ledger, path, request.reason);
+        return entrusting_endings(ledger, request.asset, request.reason);
     }
     auto terms = provision_in(steps).stated;
     std::vector<wire::Operation> operations;
@@ -78,8 +77,9 @@ Result<std::vector<wire::Operation>> plan_withdrawal(const Session& session, Led
         return terms ? std::vector{statement_ending(steps.provision().statement(), request.reason)}
                      : operations;
     }
-    SANQUAN_TRY_ASSIGN(const auto holders, load_list(ledger, path + "/holders?limit=200",
-                                                     &api::DataHolderPage::holders, kEveryPage));
+    SANQUAN_TRY_ASSIGN(const auto holders,
+                       load_list(ledger, api::ListDataHolders(request.asset).limit(200),
+                                 &api::DataHolderPage::holders, kEveryPage));
     bool is_known = false;
     for (const auto& holder : holders) {
         is_known = is_known || holder.holder() == request.party;
@@ -88,8 +88,7 @@ Result<std::vector<wire::Operation>> plan_withdrawal(const Session& session, Led
         }
     }
     // Any host may hold open data, so the end of its consent alone would not stop it.
-    SANQUAN_TRY_ASSIGN(const auto service,
-                       api::ServiceAnswer::read(ledger.get("/v1/services/" + ledger.member().id)));
+    SANQUAN_TRY_ASSIGN(const auto service, api::get_service(ledger, ledger.member().id));
     if (service.host() == request.party &&
         std::ranges::count(service.hosted_assets(), request.asset) > 0) {
         wire::EndHosting& ending = *operations.emplace_back().mutable_end_hosting();

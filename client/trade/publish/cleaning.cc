@@ -11,6 +11,7 @@
 #include <utility>
 #include <vector>
 
+#include "client/api/requests.h"
 #include "client/lib/download_request.h"
 #include "client/lib/ledger_client.h"
 #include "client/support/progress.h"
@@ -99,8 +100,7 @@ Status keep_for_order(Ledger& ledger, const api::ListedOrder& order, SpareByCont
         keep_all_claimed(spare);  // it sold the asset itself
         return {};
     }
-    SANQUAN_TRY_ASSIGN(const auto access,
-                       api::AccessAnswer::read(ledger.get("/v1/access?order=" + id)));
+    SANQUAN_TRY_ASSIGN(const auto access, api::GetAccess().order(id).get(ledger));
     // Any other refusal, such as a freeze, may end.
     const std::string code = access.code();
     if (code == text(Code::kGrantExpired) || code == text(Code::kGrantRevoked)) {
@@ -108,8 +108,7 @@ Status keep_for_order(Ledger& ledger, const api::ListedOrder& order, SpareByCont
     }
     keep_claimed(access.fingerprint(), spare);
     keep_claimed(order.delivered(), spare);
-    SANQUAN_TRY_ASSIGN(const auto editions,
-                       load_every_edition(ledger, order.asset(), "&order=" + id));
+    SANQUAN_TRY_ASSIGN(const auto editions, load_every_edition(ledger, order.asset(), id));
     for (const auto& edition : editions) {
         if (edition.included() != text(Code::kEditionNotIncluded)) {
             keep_claimed(edition.content(), spare);
@@ -119,9 +118,8 @@ Status keep_for_order(Ledger& ledger, const api::ListedOrder& order, SpareByCont
 }
 
 Status keep_for_customers(Ledger& ledger, const std::string& asset, SpareByContent& spare) {
-    SANQUAN_TRY_ASSIGN(const auto customers,
-                       load_list(ledger, "/v1/assets/" + asset + "/customers?limit=500",
-                                 &api::CustomerPage::customers, kEveryPage));
+    SANQUAN_TRY_ASSIGN(const auto customers, load_list(ledger, api::ListCustomers(asset).limit(500),
+                                                       &api::CustomerPage::customers, kEveryPage));
     // The answer does not say what a licence includes that no order gave.
     if (std::ranges::any_of(customers, [](const auto& one) { return one.order().empty(); })) {
         keep_all_claimed(spare);
@@ -129,7 +127,7 @@ Status keep_for_customers(Ledger& ledger, const std::string& asset, SpareByConte
     }
     // A holder may have several licences, and an open order has none yet.
     SANQUAN_TRY_ASSIGN(const auto orders,
-                       load_list(ledger, "/v1/market/orders?limit=500&asset=" + asset,
+                       load_list(ledger, api::ListOrders().limit(500).asset(asset),
                                  &api::OrderPage::orders, kEveryPage));
     for (const auto& order : orders) {
         if (order.seller() == ledger.member().id && has_unclaimed(spare)) {
@@ -149,10 +147,9 @@ Result<SpareByContent> find_spare_copies(Ledger& ledger, const std::string& asse
         return SpareByContent();
     }
     SANQUAN_TRY(editions);
-    SANQUAN_TRY_ASSIGN(
-        const auto listings,
-        load_list(ledger, "/v1/services/" + ledger.member().id + "/assets?asset=" + asset,
-                  &api::ServedAssetPage::assets, kEveryPage));
+    SANQUAN_TRY_ASSIGN(const auto listings,
+                       load_list(ledger, api::ListServedAssets(ledger.member().id).asset(asset),
+                                 &api::ServedAssetPage::assets, kEveryPage));
     const bool is_unlisted =
         scope.has_unlisted && !listings.empty() &&
         std::ranges::none_of(listings, [](const auto& one) { return one.listed(); });
@@ -211,8 +208,7 @@ Result<std::vector<SpareCopy>> plan_host_cleaning(const SellerLedger& seller, Ho
     for (const auto& [asset, copies] : by_asset) {
         SANQUAN_TRY_ASSIGN(const auto editions, load_every_edition(*seller.ledger, asset, ""));
         const SpareByContent spare = find_off_sale(asset, copies, editions, /*is_unlisted=*/false);
-        SANQUAN_TRY_ASSIGN(const auto first, api::EditionPage::read(seller.ledger->get(
-                                                 "/v1/assets/" + asset + "/editions?limit=1")));
+        SANQUAN_TRY_ASSIGN(const auto first, api::ListEditions(asset).limit(1).get(*seller.ledger));
         const auto withdrawn = first.consent_withdrawn();
         // Until there is a cleaned edition, a sample can only have rows of a barred one.
         const bool bars_samples =

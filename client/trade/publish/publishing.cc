@@ -11,9 +11,9 @@
 #include <utility>
 #include <vector>
 
+#include "client/api/requests.h"
 #include "client/inspect/declared_types.h"
 #include "client/inspect/hidden_names.h"
-#include "client/lib/ledger_client.h"
 #include "client/seller/storage/kept_editions.h"
 #include "client/seller/storage/samples.h"
 #include "client/support/answer.h"
@@ -87,8 +87,7 @@ class PublishRun {
           ledger_(*seller.ledger),
           is_server_(seller.is_server),
           request_(std::move(request)),
-          file_(file),
-          path_("/v1/assets/" + request_.asset) {}
+          file_(file) {}
 
     Result<Publication> run() {
         SANQUAN_TRY(load_editions());
@@ -125,8 +124,8 @@ class PublishRun {
     [[nodiscard]] bool is_series() const { return result_.series.live(); }
 
     Status load_editions() {
-        const auto page = api::EditionPage::read(ledger_.get(
-            path_ + "/editions?newest=true&limit=" + std::to_string(kRecentEditionsMax)));
+        const auto page =
+            api::ListEditions(request_.asset).newest(true).limit(kRecentEditionsMax).get(ledger_);
         if (!page && page.error().code == Code::kNoSuchResource) {
             return fail(
                 Code::kBadRequest,
@@ -230,7 +229,7 @@ class PublishRun {
         if (is_server_) {
             return !result_.series.reviewers().empty();
         }
-        SANQUAN_TRY_ASSIGN(const auto answer, api::Asset::read(ledger_.get(path_)));
+        SANQUAN_TRY_ASSIGN(const auto answer, api::get_asset(ledger_, request_.asset));
         return answer.asset().source_class() == api::SourceClass::kPersonalData;
     }
 
@@ -432,7 +431,7 @@ class PublishRun {
                 !file_.served().salt.empty() && (expected.is_personal || had_identifiers);
         } else if (expected.is_personal) {
             // The newest inspection of desensitised data may still be that of its raw file.
-            SANQUAN_TRY_ASSIGN(const auto answer, api::Asset::read(ledger_.get(path_)));
+            SANQUAN_TRY_ASSIGN(const auto answer, api::get_asset(ledger_, request_.asset));
             expected.is_personal = !answer.asset().desensitised();
         }
         return expected;
@@ -588,7 +587,7 @@ class PublishRun {
             *batch.mutable_edition() = note_;
             return operation;
         }
-        SANQUAN_TRY_ASSIGN(const auto answer, api::Asset::read(ledger_.get(path_)));
+        SANQUAN_TRY_ASSIGN(const auto answer, api::get_asset(ledger_, request_.asset));
         const Bytes present = from_hex(answer.asset().content()).value_or(Bytes());
         if (present.empty()) {
             return fail(
@@ -640,7 +639,7 @@ class PublishRun {
         for (const wire::Operation& operation : operations) {
             list.emplace_back(to_json(operation));
         }
-        return api::DryRun::read(ledger_.post("/v1/transactions:dry-run", dry_run));
+        return api::DryRun::read(ledger_.post(api::DryRunTransaction::kPath, dry_run));
     }
 
     // It has a transaction of its own, so its refusal cannot stop the edition, whose receipt scripts read.
@@ -672,8 +671,7 @@ class PublishRun {
     // The edition that the receipt names. A file that was processed without a note has no edition's record.
     Result<api::Edition> load_named_edition() {
         const std::uint64_t number = edition_in_fact(result_.receipt, "edition");
-        const auto answer =
-            api::EditionAnswer::read(ledger_.get(path_ + "/editions/" + std::to_string(number)));
+        const auto answer = api::get_edition(ledger_, request_.asset, number);
         if (!answer && answer.error().code == Code::kNotFound) {
             return planned_edition(number);
         }
@@ -708,7 +706,6 @@ class PublishRun {
     bool is_server_;
     PublishRequest request_;
     EditionFile& file_;
-    std::string path_;
     EarlierEditions recent_;
     StatedRows stated_;
     inspect::TableSchema schema_;

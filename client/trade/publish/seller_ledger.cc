@@ -7,7 +7,7 @@
 #include <string>
 #include <utility>
 
-#include "client/lib/ledger_client.h"
+#include "client/api/requests.h"
 #include "client/seller/service_keys.h"
 #include "client/seller/storage/served_files.h"
 #include "ledger/crypto/key_address.h"
@@ -49,12 +49,11 @@ Result<SellerLedger> connect_seller_ledger(Session& session, const std::string& 
 }
 
 Result<std::vector<api::Edition>> load_every_edition(Ledger& ledger, const std::string& asset,
-                                                     const std::string& licence) {
-    const std::string target = "/v1/assets/" + asset + "/editions?limit=500" + licence + "&after=";
+                                                     const std::string& order) {
+    auto request = api::ListEditions(asset).limit(500).order(order);
     std::vector<api::Edition> editions;
     for (std::uint64_t after = 0;;) {
-        SANQUAN_TRY_ASSIGN(const auto page,
-                           api::EditionPage::read(ledger.get(target + std::to_string(after))));
+        SANQUAN_TRY_ASSIGN(const auto page, request.after(after).get(ledger));
         for (const auto& edition : page.editions()) {
             editions.push_back(edition);
         }

@@ -21,8 +21,8 @@ struct SellerLedger {
 // `as` is an alias or an id. kNoSigningKey if the profile has neither kind of key.
 Result<SellerLedger> connect_seller_ledger(Session& session, const std::string& as);
 
-// `licence` is empty, or a further parameter such as "&order=O-1".
+// Unless `order` is empty, each edition says whether that order includes it.
 Result<std::vector<api::Edition>> load_every_edition(Ledger& ledger, const std::string& asset,
-                                                     const std::string& licence);
+                                                     const std::string& order);
 
 }  // namespace sanquan::trade

@@ -6,6 +6,7 @@
 #include <system_error>
 #include <utility>
 
+#include "client/api/requests.h"
 #include "client/lib/download_request.h"
 #include "client/seller/apis/node_meter_ledger.h"
 #include "client/seller/apis/served_apis.h"
@@ -39,8 +40,7 @@ Result<bool> add_stock_api(const SellerLedger& seller, const StockFile& asset,
             continue;  // it offers a file
         }
         SANQUAN_TRY_ASSIGN(const auto answer,
-                           empty_if_refused(api::ListingAnswer::read(seller.ledger->get(
-                               "/v1/market/listings/" + client::encode_segment(row.listing())))));
+                           empty_if_refused(api::get_listing(*seller.ledger, row.listing())));
         auto routes = answer.listing().calls().routes();
         for (const auto& route : routes) {
             methods[route.name()] = route.method();
@@ -101,8 +101,7 @@ Status add_stock_asset(const SellerLedger& seller, const std::string& code,
     }
     Ledger& ledger = *seller.ledger;
     const bool is_listed = std::ranges::any_of(listings, &api::ServedAsset::listed);
-    SANQUAN_TRY_ASSIGN(const auto entry,
-                       empty_if_refused(api::Asset::read(ledger.get("/v1/assets/" + code))));
+    SANQUAN_TRY_ASSIGN(const auto entry, empty_if_refused(api::get_asset(ledger, code)));
     const StockFile asset{
         .asset = code,
         .content = listings.empty() ? entry.asset().content() : listings.front().content(),
@@ -111,8 +110,8 @@ Status add_stock_asset(const SellerLedger& seller, const std::string& code,
         .is_personal = entry.asset().source_class() == api::SourceClass::kPersonalData};
     SANQUAN_TRY_ASSIGN(const bool is_api, add_stock_api(seller, asset, listings, stock));
     SANQUAN_TRY(is_api && !is_listed ? Status() : add_stock_editions(ledger, asset, stock));
-    SANQUAN_TRY_ASSIGN(const auto sample, empty_if_refused(api::AccessAnswer::read(
-                                              ledger.get("/v1/access?sample=true&asset=" + code))));
+    SANQUAN_TRY_ASSIGN(const auto sample,
+                       empty_if_refused(api::GetAccess().sample(true).asset(code).get(ledger)));
     if (sample.allowed()) {
         stock.files.push_back({.asset = code,
                                .content = sample.fingerprint(),
@@ -125,12 +124,12 @@ Status add_stock_asset(const SellerLedger& seller, const std::string& code,
 // The rows of the seller's listings, by asset. An asset that still waits for the offices has none.
 Result<std::map<std::string, StockRows>> load_stock_assets(Ledger& ledger) {
     const std::string seller = client::encode_segment(ledger.member().id);
-    SANQUAN_TRY_ASSIGN(
-        const auto listings,
-        empty_if_refused(load_list(ledger, "/v1/services/" + seller + "/assets?limit=100",
-                                   &api::ServedAssetPage::assets, kEveryPage)));
-    SANQUAN_TRY_ASSIGN(const auto owned, load_list(ledger, "/v1/assets?limit=100&owner=" + seller,
-                                                   &api::AssetPage::assets, kEveryPage));
+    SANQUAN_TRY_ASSIGN(const auto listings,
+                       empty_if_refused(load_list(ledger, api::ListServedAssets(seller).limit(100),
+                                                  &api::ServedAssetPage::assets, kEveryPage)));
+    SANQUAN_TRY_ASSIGN(const auto owned,
+                       load_list(ledger, api::ListAssets().limit(100).owner(seller),
+                                 &api::AssetPage::assets, kEveryPage));
     std::map<std::string, StockRows> assets;
     for (const auto& row : listings) {
         assets[row.asset()].push_back(row);
@@ -145,16 +144,14 @@ Result<std::map<std::string, StockRows>> load_stock_assets(Ledger& ledger) {
 
 Status add_open_business(const SellerLedger& seller, Stock& stock) {
     Ledger& ledger = *seller.ledger;
-    SANQUAN_TRY_ASSIGN(const auto orders, load_list(ledger, "/v1/market/orders?status=FUNDED",
+    SANQUAN_TRY_ASSIGN(const auto orders, load_list(ledger, api::ListOrders().status("FUNDED"),
                                                     &api::OrderPage::orders, kEveryPage));
     for (const auto& order : orders) {
         const std::string id = order.id();
         if (order.seller() != ledger.member().id || seller::load_order_key(seller.folder, id)) {
             continue;
         }
-        SANQUAN_TRY_ASSIGN(
-            const auto answer,
-            api::OrderAnswer::read(ledger.get("/v1/market/orders/" + client::encode_segment(id))));
+        SANQUAN_TRY_ASSIGN(const auto answer, api::get_order(ledger, id));
         if (answer.has_sealed()) {
             stock.keyless_orders.push_back(id);
         }
@@ -163,7 +160,7 @@ Status add_open_business(const SellerLedger& seller, Stock& stock) {
         std::filesystem::exists(seller.folder / seller::kCallsFolder, absent)) {
         return {};
     }
-    SANQUAN_TRY_ASSIGN(const auto meters, load_list(ledger, "/v1/meters?limit=100",
+    SANQUAN_TRY_ASSIGN(const auto meters, load_list(ledger, api::ListMeters().limit(100),
                                                     &api::MeterPage::meters, kEveryPage));
     for (const auto& meter : meters) {
         if (meter.seller() == ledger.member().id &&

@@ -7,6 +7,7 @@
 #include <thread>
 #include <utility>
 
+#include "client/api/requests.h"
 #include "client/api/services.h"
 #include "client/lib/download_request.h"
 #include "client/lib/ledger_client.h"
@@ -41,9 +42,8 @@ HostLink::HostLink(const Session& session, const SellerLedger& seller, Service h
 
 Result<std::optional<HostLink>> HostLink::find(const Session& session, const SellerLedger& seller,
                                                const std::string& asset) {
-    SANQUAN_TRY_ASSIGN(
-        const auto answer,
-        api::ServiceAnswer::read(seller.ledger->get("/v1/services/" + seller.ledger->member().id)));
+    SANQUAN_TRY_ASSIGN(const auto answer,
+                       api::get_service(*seller.ledger, seller.ledger->member().id));
     if (asset.empty() ? answer.host().empty()
                       : std::ranges::count(answer.hosted_assets(), asset) == 0) {
         return std::optional<HostLink>();

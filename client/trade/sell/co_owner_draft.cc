@@ -5,6 +5,7 @@
 #include <string>
 #include <utility>
 
+#include "client/api/requests.h"
 #include "client/support/quota_dry_run.h"
 #include "client/trade/sell/sale_records.h"
 #include "ledger/crypto/digest.h"
@@ -49,8 +50,9 @@ Status add_price_setters(Ledger& ledger, const SellingParty& party, const Sale& 
         !dry_run.add(chief_move(moves.operations))) {
         return {};
     }
-    SANQUAN_TRY_ASSIGN(const auto answer,
-                       api::DryRun::read(ledger.post(kDryRunTarget, dry_run.request(party.id))));
+    SANQUAN_TRY_ASSIGN(
+        const auto answer,
+        api::DryRun::read(ledger.post(api::DryRunTransaction::kPath, dry_run.request(party.id))));
     for (const auto& result : answer.receipt().results()) {
         for (const auto& needed : result.would_pass()) {
             if (result.code() == text(Code::kBelowLeastPrice) && needed.name() == "signature_of") {

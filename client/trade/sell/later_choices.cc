@@ -5,7 +5,7 @@
 #include <string>
 #include <utility>
 
-#include "client/lib/ledger_client.h"
+#include "client/api/requests.h"
 #include "client/seller/storage/kept_editions.h"
 #include "client/trade/sell/api/api_sale.h"
 #include "client/trade/sell/files/series_sale.h"
@@ -51,8 +51,7 @@ Result<std::string> find_other_declaration(const SellingParty& party, Ledger& le
     api::Asset entry;
     if (sale.options.description.is_stated || sale.options.description_zh.is_stated ||
         sale.options.identifier.is_stated) {
-        SANQUAN_TRY_ASSIGN(
-            entry, api::Asset::read(ledger.get("/v1/assets/" + client::percent_encode(code))));
+        SANQUAN_TRY_ASSIGN(entry, api::get_asset(ledger, code));
     }
     const auto declarations = std::to_array<std::pair<const char*, bool>>({
         {"title",

@@ -6,6 +6,7 @@
 #include <string>
 #include <utility>
 
+#include "client/api/requests.h"
 #include "client/support/answer.h"
 #include "client/support/directory.h"
 #include "client/trade/sell/sale_records.h"
@@ -22,17 +23,15 @@ std::set<std::string> named_sources(const Sale& sale) {
 }
 
 Result<api::Provenance> load_source_graph(Ledger& ledger, const std::string& asset) {
-    return api::Provenance::read(
-        ledger.get("/v1/assets/" + client::percent_encode(asset) + "/provenance"));
+    return api::get_provenance(ledger, asset);
 }
 
 // The newest that serves. A grant's constraints would bind the product's grant and listing, which a sale plans without any.
 Result<std::string> find_source_grant(const Session& session, Ledger& ledger,
                                       const SellingParty& party, const std::string& asset,
                                       std::uint64_t term_ms) {
-    const std::string target = "/v1/rights?asset=" + client::percent_encode(asset) +
-                               "&holder=" + client::percent_encode(party.id);
-    SANQUAN_TRY_ASSIGN(const auto grants, load_list(ledger, target, &api::RightsPage::grants));
+    SANQUAN_TRY_ASSIGN(const auto grants, load_list(ledger, api::GetRights(asset).holder(party.id),
+                                                    &api::RightsPage::grants));
     const std::uint64_t now_ms = ledger.time().value;
     std::string lack = session.say("you hold no grant in force to make a product from {0}",
                                    "贵方没有可将 {0} 用于产品的有效授权", asset);
@@ -188,8 +187,7 @@ Status read_product_sources(Session& session, Ledger& ledger, const SellingParty
     return require_sources_minimum_prices(session, sale);
 }
 
-Status read_product_preview(const Session& session, Ledger& ledger, const std::string& intent,
-                            Sale& sale) {
+Status read_product_preview(const Session& session, Ledger& ledger, Sale& sale) {
     // The node takes the caller for the sole owner and seller.
     if (sale.sources.empty() || sale.options.owner.is_set || sale.options.operated_by.is_set) {
         return {};
@@ -199,10 +197,12 @@ Status read_product_preview(const Session& session, Ledger& ledger, const std::s
     for (const std::string& code : named_sources(sale)) {
         codes += (codes.empty() ? "" : ",") + code;
     }
-    const auto answer = api::ProductPreview::read(ledger.get(
-        "/v1/products/preview?from=" + client::percent_encode(codes) + "&sector=" +
-        client::percent_encode(product.sector()) + "&level=" + wire::Level_Name(product.level()) +
-        "&source=" + wire::SourceClass_Name(product.source_class()) + intent));
+    auto request = api::PreviewProduct(codes)
+                       .sector(product.sector())
+                       .level(wire::Level_Name(product.level()))
+                       .source(wire::SourceClass_Name(product.source_class()));
+    set_listing_intent(sale, sale.terms, request);
+    const auto answer = request.get(ledger);
     // An older node lacks the route, and could not show a provider its case.
     if (!answer && answer.error().code == Code::kNoSuchResource && !sale.options.provider.is_set) {
         return {};

@@ -8,6 +8,7 @@
 #include <utility>
 #include <vector>
 
+#include "client/api/requests.h"
 #include "client/import/catalogues/text.h"
 #include "client/support/answer.h"
 #include "client/trade/sell/entrusting_plan.h"
@@ -148,7 +149,7 @@ void add_host_moves(const SellingParty& party, const Sale& sale, SaleMoves& move
 
 Status read_past_consents(Ledger& ledger, Sale& sale) {
     SANQUAN_TRY_ASSIGN(const auto holders,
-                       load_list(ledger, "/v1/assets/" + sale.file.asset + "/holders?limit=200",
+                       load_list(ledger, api::ListDataHolders(sale.file.asset).limit(200),
                                  &api::DataHolderPage::holders));
     ProvisionState& state = sale.provision;
     std::set<std::string> standing;

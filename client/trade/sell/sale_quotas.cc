@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "client/api/requests.h"
 #include "client/support/answer.h"
 #include "client/support/quota_dry_run.h"
 #include "client/trade/sell/co_owner_draft.h"
@@ -23,8 +24,9 @@ bool try_turns(const SellingParty& party, Ledger& ledger, std::span<const SaleTu
         }
     }
     // A dry run that the node declines must not prevent the sales; the first real refusal then holds back the rest.
-    const auto answer = api::DryRun::read(ledger.post(kDryRunTarget, dry_run.request(party.id)))
-                            .value_or(api::DryRun());
+    const auto answer =
+        api::DryRun::read(ledger.post(api::DryRunTransaction::kPath, dry_run.request(party.id)))
+            .value_or(api::DryRun());
     const auto results = answer.receipt().results();
     for (std::size_t at = 0; at < std::min(results.size(), turn_of_operation.size()); ++at) {
         const auto code = find_code(results[at].code());

@@ -5,7 +5,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "client/lib/ledger_client.h"
+#include "client/api/requests.h"
 #include "client/support/answer.h"
 #include "ledger/codec/json_format.h"
 #include "ledger/model/asset_code.h"
@@ -13,8 +13,7 @@
 namespace sanquan::trade {
 
 Result<boost::json::object> load_record_json(Ledger& ledger, const std::string& key) {
-    const auto answer =
-        api::RecordPage::read(ledger.get("/v1/records?key=" + client::percent_encode(key)));
+    const auto answer = api::list_records(ledger, key);
     if (!answer && answer.error().code != Code::kNotFound) {
         return tl::unexpected(answer.error());
     }
@@ -24,16 +23,13 @@ Result<boost::json::object> load_record_json(Ledger& ledger, const std::string& 
 Result<std::vector<api::StatementEntry>> load_statements(Ledger& ledger, const std::string& subject,
                                                          const std::string& form,
                                                          const std::string& status) {
-    const std::string target =
-        fmt::format("/v1/statements?subject={}&form={}{}", client::percent_encode(subject), form,
-                    status.empty() ? "" : "&status=" + status);
-    return load_list(ledger, target, &api::StatementPage::statements);
+    return load_list(ledger, api::ListStatements().subject(subject).form(form).status(status),
+                     &api::StatementPage::statements);
 }
 
 Result<Customers> load_customers(Ledger& ledger, const std::string& asset) {
     const auto entries =
-        load_list(ledger, "/v1/assets/" + client::percent_encode(asset) + "/customers?limit=200",
-                  &api::CustomerPage::customers);
+        load_list(ledger, api::ListCustomers(asset).limit(200), &api::CustomerPage::customers);
     Customers customers{.asset = asset, .is_known = entries.has_value()};
     if (!entries) {
         const bool is_trouble = info(entries.error().code).group == CodeGroup::kOperating;
@@ -64,9 +60,7 @@ Result<std::uint64_t> load_longest_grant_ms(Ledger& ledger) {
 }
 
 Result<SaleListing> load_sale_listing(Ledger& ledger, const std::string& id) {
-    SANQUAN_TRY_ASSIGN(
-        const auto answer,
-        api::ListingAnswer::read(ledger.get("/v1/market/listings/" + client::percent_encode(id))));
+    SANQUAN_TRY_ASSIGN(const auto answer, api::get_listing(ledger, id));
     const api::Listing record = answer.listing();
     SaleListing listing{.id = id,
                         .seller = record.seller(),
@@ -106,8 +100,7 @@ Result<std::map<std::string, std::string>> load_listing_ids(Ledger& ledger,
                                                             const std::string& stem) {
     const std::string prefix = "reference/" + ledger.member().id + "/listing/" + stem;
     SANQUAN_TRY_ASSIGN(const auto entries,
-                       load_list(ledger, "/v1/records?key=" + client::percent_encode(prefix),
-                                 &api::RecordPage::records));
+                       load_list(ledger, api::ListRecords(prefix), &api::RecordPage::records));
     std::map<std::string, std::string> ids;
     for (const auto& entry : entries) {
         if (const std::string key = entry.key(); key.starts_with(prefix)) {

@@ -11,6 +11,7 @@
 #include <vector>
 
 #include "client/api/answers.h"
+#include "client/api/request.h"
 #include "client/lib/ledger_client.h"
 #include "client/trade/ledger.h"
 #include "client/trade/sell/sale.h"
@@ -38,21 +39,20 @@ constexpr int kSalePagesMax = 100;
 // Where an entry that was left unread could cost a buyer its file.
 constexpr int kEveryPage = std::numeric_limits<int>::max();
 
-// The entries of all pages. `target` has a query already.
+// The entries of all pages.
 template <typename Page, typename List, typename Entry = decltype(List().front())>
-Result<std::vector<Entry>> load_list(Ledger& ledger, const std::string& target,
+Result<std::vector<Entry>> load_list(Ledger& ledger, api::Request request,
                                      List (Page::*list)() const, int pages_max = kSalePagesMax) {
     std::vector<Entry> entries;
-    std::string cursor;
     for (int pages = 0; pages < pages_max; ++pages) {
-        SANQUAN_TRY_ASSIGN(const Page page, Page::read(ledger.get(target + cursor)));
+        SANQUAN_TRY_ASSIGN(const Page page, Page::read(request.get_json(ledger)));
         for (const Entry& entry : (page.*list)()) {
             entries.push_back(entry);
         }
         if (page.next_cursor().empty()) {
             break;
         }
-        cursor = "&cursor=" + client::percent_encode(page.next_cursor());
+        request.set("cursor", page.next_cursor());
     }
     return entries;
 }

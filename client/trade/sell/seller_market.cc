@@ -2,7 +2,7 @@
 
 #include <cstdint>
 
-#include "client/lib/ledger_client.h"
+#include "client/api/requests.h"
 #include "client/trade/sell/sale_records.h"
 #include "client/trade/sell/sale_way.h"
 
@@ -10,11 +10,10 @@ namespace sanquan::trade {
 
 Result<std::vector<std::string>> SellerMarket::load_listings_of(const std::string& asset) {
     if (!has_all_listings_ && !listings_.contains(asset)) {
-        const std::string filter =
-            has_many_assets_ ? "" : "&asset=" + client::percent_encode(asset);
-        SANQUAN_TRY_ASSIGN(const auto listings,
-                           load_list(ledger_, "/v1/market/listings?limit=200" + filter,
-                                     &api::ListingPage::listings));
+        SANQUAN_TRY_ASSIGN(
+            const auto listings,
+            load_list(ledger_, api::ListListings().limit(200).asset(has_many_assets_ ? "" : asset),
+                      &api::ListingPage::listings));
         for (const auto& listing : listings) {
             if (listing.seller() == ledger_.member().id &&
                 !is_withdrawn_status(listing.status_text())) {
@@ -29,7 +28,7 @@ Result<std::vector<std::string>> SellerMarket::load_listings_of(const std::strin
 Result<std::size_t> SellerMarket::count_agreed_prices(const std::string& listing) {
     if (!agreed_prices_) {
         SANQUAN_TRY_ASSIGN(const auto entries,
-                           load_list(ledger_, "/v1/records?limit=200&key=negotiation/",
+                           load_list(ledger_, api::ListRecords("negotiation/").limit(200),
                                      &api::RecordPage::records));
         auto& counts = agreed_prices_.emplace();
         for (const auto& entry : entries) {

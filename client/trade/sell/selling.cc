@@ -8,6 +8,7 @@
 #include <span>
 #include <vector>
 
+#include "client/api/requests.h"
 #include "client/lib/ledger_client.h"
 #include "client/support/answer.h"
 #include "client/support/patience.h"
@@ -67,34 +68,14 @@ Code result_code(const api::OperationResult& result) {
     return find_code(result.code()).value_or(Code::kBadAnswer);
 }
 
-// The listing that the seller has in mind, as further parameters of a query.
-std::string intent_query(const Sale& sale, const SaleTerms& terms) {
-    std::string target;
-    const auto add = [&](const char* name, const std::string& value) {
-        target += value.empty() ? "" : name + client::percent_encode(value);
-    };
-    add("&provider=", sale.options.provider.text);
-    if (sale.options.price.is_set) {
-        add("&price=", Amount::decode(terms.price.amount()).value_or(Amount()).to_string() + ':' +
-                           terms.price.currency());
-    }
-    add("&term_ms=", terms.term_ms == 0 ? "" : std::to_string(terms.term_ms));
-    std::string purposes;
-    for (const std::string& purpose : terms.purposes) {
-        purposes += (purposes.empty() ? "" : ",") + purpose;
-    }
-    add("&purpose=", purposes);
-    add("&exchange=", terms.exchange);
-    return target;
-}
-
 // The steps of a provision follow the owners' statement.
-std::string steps_target(const SellingParty& party, const Sale& sale, const SaleTerms& terms) {
-    return "/v1/assets/" + client::percent_encode(sale.file.asset) +
-           "/steps?seller=" + client::percent_encode(terms.seller) +
-           (sale.is_provided ? ""
-                             : intent_query(sale, terms) +
-                                   (party.has_rules_6 && sale.is_api() ? "&calls=true" : ""));
+api::GetSteps steps_request(const SellingParty& party, const Sale& sale, const SaleTerms& terms) {
+    auto request = api::GetSteps(sale.file.asset).seller(terms.seller);
+    if (!sale.is_provided) {
+        set_listing_intent(sale, terms, request);
+        request.calls(party.has_rules_6 && sale.is_api());
+    }
+    return request;
 }
 
 // Trouble with the network or the disk ends the whole run, because the next sale would meet it too.
@@ -137,8 +118,8 @@ void Selling::find_new_files(const std::vector<Sale*>& sales) {
                 break;
             }
         }
-        const auto answer =
-            api::DryRun::read(ledger_.post(kDryRunTarget, dry_run.request(party_.id)));
+        const auto answer = api::DryRun::read(
+            ledger_.post(api::DryRunTransaction::kPath, dry_run.request(party_.id)));
         const auto results = answer.value_or(api::DryRun()).receipt().results();
         if (results.empty() || results.size() > dry_run.size()) {
             return;
@@ -165,7 +146,8 @@ Status Selling::find_asset(Sale& sale) {
         operations.emplace_back(to_json(operation));
     }
     const json::object dry_run{{"sender", party_.id}, {"operations", std::move(operations)}};
-    SANQUAN_TRY_ASSIGN(const auto answer, api::DryRun::read(ledger_.post(kDryRunTarget, dry_run)));
+    SANQUAN_TRY_ASSIGN(const auto answer,
+                       api::DryRun::read(ledger_.post(api::DryRunTransaction::kPath, dry_run)));
     for (const auto& result : answer.receipt().results()) {
         const Code code = result_code(result);
         if (code == Code::kDuplicateDataset) {
@@ -186,7 +168,7 @@ Result<api::AssetSteps> Selling::load_steps(const Sale& sale, const SaleTerms& t
     const Wait wait("waiting for the node to show your last transaction",
                     "正在等待节点同步到贵方最近一次提交");
     for (const Poll poll(time_, kLaggingNodeWait);;) {
-        auto answer = api::AssetSteps::read(ledger_.get(steps_target(party_, sale, terms)));
+        auto answer = steps_request(party_, sale, terms).get(ledger_);
         if (answer || answer.error().code != Code::kNotFound || !has_sent_ || !poll.again()) {
             return answer;
         }
@@ -298,7 +280,7 @@ Status Selling::read_sale(Sale& sale) {
     if (sale.file.asset.empty()) {
         note_first_edition(session_, ledger_.time(), sale);
         SANQUAN_TRY(read_tariff(sale));
-        SANQUAN_TRY(read_product_preview(session_, ledger_, intent_query(sale, sale.terms), sale));
+        SANQUAN_TRY(read_product_preview(session_, ledger_, sale));
         if (const auto conflict = find_plan_conflict(session_, sale)) {
             sale.stop_at(*conflict);
         }
@@ -331,7 +313,7 @@ Status Selling::read_sale(Sale& sale) {
         return read_way(sale);
     }
     SANQUAN_TRY(read_tariff(sale));
-    return read_product_preview(session_, ledger_, intent_query(sale, sale.terms), sale);
+    return read_product_preview(session_, ledger_, sale);
 }
 
 Status Selling::look_at(Sale& sale) {

@@ -27,7 +27,7 @@ struct Calling : Buying {
         calls.set_per_calls(1);
         calls.set_window(100'000);
         chosen.limit = {Amount(1'000'000), "CNY"};
-        ledger.answers["/v1/access?calls=1&order=O-1"] = {{"code", "OK"}};
+        ledger.answers["/v1/access?calls=true&order=O-1"] = {{"code", "OK"}};
     }
 
     Status try_call(const std::string& id) {
@@ -206,8 +206,8 @@ TEST_CASE_METHOD(Calling, "call: a renewed package adds its calls, outside the l
     *ledger.terms.mutable_price() = fen(500);
     calls.clear_price();
     chosen.limit = {Amount(600), "CNY"};
-    ledger.answers["/v1/access?calls=1&order=O-1"]["uses_left"] = "0";
-    ledger.answers["/v1/access?calls=1&order=O-2"] = {{"code", "OK"}, {"uses_left", "3"}};
+    ledger.answers["/v1/access?calls=true&order=O-1"]["uses_left"] = "0";
+    ledger.answers["/v1/access?calls=true&order=O-2"] = {{"code", "OK"}, {"uses_left", "3"}};
     get_answers(1);
     claim_all_and_close("M-1");
     const auto hold = [this](const std::string& licences) {
@@ -243,7 +243,7 @@ TEST_CASE_METHOD(Calling, "call: no further meter opens while something stands i
     get_answers(1);
     claim_all_and_close("M-1");
     caller.reset();
-    auto& access = ledger.answers["/v1/access?calls=1&order=O-1"];
+    auto& access = ledger.answers["/v1/access?calls=true&order=O-1"];
     SECTION("the licence has expired") {
         access["code"] = "GRANT_EXPIRED";
         CHECK(call() == "GRANT_EXPIRED");
@@ -299,7 +299,7 @@ TEST_CASE_METHOD(Calling, "call: the buyer settles a deposit only to get money b
 TEST_CASE_METHOD(Calling, "call: a refunded licence leads to advice, and to no further meter") {
     get_answers(1);
     claim_all_and_close("M-1");
-    ledger.answers["/v1/access?calls=1&order=O-1"]["code"] = "GRANT_REVOKED";
+    ledger.answers["/v1/access?calls=true&order=O-1"]["code"] = "GRANT_REVOKED";
     CHECK(call() == "GRANT_REVOKED");
     CHECK(user.call_obstacle == CallObstacle::kLicenceUsedUp);
 }

@@ -5,6 +5,7 @@
 #include <cstddef>
 #include <vector>
 
+#include "client/api/requests.h"
 #include "client/inspect/declared_types.h"
 #include "client/inspect/differences.h"
 #include "client/inspect/hidden_names.h"
@@ -174,7 +175,8 @@ std::string asset_with_content(const SellingParty& party, Ledger& ledger, const 
         return {};
     }
     // This is advice, so a dry run that the node declines must not prevent the sale.
-    const auto answer = api::DryRun::read(ledger.post(kDryRunTarget, dry_run.request(party.id)));
+    const auto answer =
+        api::DryRun::read(ledger.post(api::DryRunTransaction::kPath, dry_run.request(party.id)));
     const auto result = answer.value_or(api::DryRun()).receipt().results().front();
     for (const auto& fact : result.facts()) {
         if (fact.name() == "same_content_as") {

@@ -9,9 +9,9 @@
 #include <string>
 #include <string_view>
 
+#include "client/api/requests.h"
 #include "client/import/catalogues/vocabulary.h"
 #include "client/import/sheets/cell_values.h"
-#include "client/lib/ledger_client.h"
 #include "client/seller/storage/kept_editions.h"
 #include "client/support/answer.h"
 #include "client/support/visible.h"
@@ -85,13 +85,9 @@ Result<bool> is_recorded_edition(const SellingParty& party, Ledger& ledger, cons
     if (is_batch || !party.has_rules_4) {
         return is_batch;
     }
-    const std::string target =
-        "/v1/assets/" + client::percent_encode(sale.file.asset) + "/editions?newest=true&limit=200";
+    auto request = api::ListEditions(sale.file.asset).newest(true).limit(200);
     for (std::uint64_t before = std::numeric_limits<std::uint32_t>::max(); before != 0;) {
-        const bool is_first = before == std::numeric_limits<std::uint32_t>::max();
-        SANQUAN_TRY_ASSIGN(const auto page,
-                           api::EditionPage::read(ledger.get(
-                               target + (is_first ? "" : "&before=" + std::to_string(before)))));
+        SANQUAN_TRY_ASSIGN(const auto page, request.get(ledger));
         for (const auto& edition : page.editions()) {
             if (edition.content() == content) {
                 return true;
@@ -99,15 +95,13 @@ Result<bool> is_recorded_edition(const SellingParty& party, Ledger& ledger, cons
         }
         const std::uint64_t next = page.next_before();
         before = next < before ? next : 0;
+        request.before(before);
     }
     return false;
 }
 
 Status read_series_state(Ledger& ledger, Sale& sale) {
-    SANQUAN_TRY_ASSIGN(
-        const auto page,
-        api::EditionPage::read(ledger.get("/v1/assets/" + client::percent_encode(sale.file.asset) +
-                                          "/editions?limit=1")));
+    SANQUAN_TRY_ASSIGN(const auto page, api::ListEditions(sale.file.asset).limit(1).get(ledger));
     SeriesState& series = sale.series;
     series.is_live = page.series().live();
     // An entrusted series needs no approval of its own.
@@ -238,7 +232,7 @@ Status read_series(const SellingParty& party, Ledger& ledger, Sale& sale) {
             {"sender", party.id},
             {"operations", boost::json::array({to_json(frequency_revision(sale))})}};
         SANQUAN_TRY_ASSIGN(const auto answer,
-                           api::DryRun::read(ledger.post("/v1/transactions:dry-run", dry_run)));
+                           api::DryRun::read(ledger.post(api::DryRunTransaction::kPath, dry_run)));
         const auto code = find_code(answer.receipt().results().front().code());
         // A dry run has no cosigners, so it cannot show what the ledger asks after the co-owners' signatures.
         SANQUAN_TRY_ASSIGN(const auto customers, code == Code::kOwnerSignatureMissing

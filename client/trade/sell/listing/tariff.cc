@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "client/api/answers.h"
-#include "client/lib/ledger_client.h"
+#include "client/api/requests.h"
 #include "client/support/money_text.h"
 #include "ledger/base/amount.h"
 #include "ledger/base/number.h"
@@ -31,12 +31,10 @@ std::uint32_t tariff_field(const api::StatementEntry& entry, std::string_view na
 }  // namespace
 
 Result<Tariffs> load_tariffs(const GetFromNode& get) {
-    const std::string target =
-        std::string("/v1/statements?subject=network&status=IN_FORCE&form=") + kTariffForm;
+    auto request = api::ListStatements().subject("network").status("IN_FORCE").form(kTariffForm);
     Tariffs tariffs;
-    std::string cursor;
     for (int pages = 0; pages < kTariffPagesMax; ++pages) {
-        const auto page = api::StatementPage::read(get(target + cursor));
+        const auto page = request.get(get);
         if (!page) {
             const Code code = page.error().code;
             if (code == Code::kNotFound || code == Code::kNoSuchResource) {
@@ -52,7 +50,7 @@ Result<Tariffs> load_tariffs(const GetFromNode& get) {
         if (next.empty()) {
             break;
         }
-        cursor = "&cursor=" + client::percent_encode(next);
+        request.cursor(next);
     }
     return tariffs;
 }
