@@ -5,7 +5,7 @@ every file under docs/ (and SPEC.md, SECURITY.md, CONTRIBUTING.md).
 Judged: repository paths and file names, `function()`, `Type::member`, `CamelCase`, `kConstant`, `snake_case`,
 `SCREAMING_CODE`, `--flags` (alone or in a command of ours), relative links and their #anchors; and paths in comments of sources. Every folder at the top, and
 every one in it that holds code, has a README. Foreign words stand in scripts/docs_words.json.
-docs/openapi.yaml: its paths are those of the gateway's routers, its references lead somewhere, and the codes, enumerators,
+docs/openapi.yaml: each operation has a handler in the gateway, its references lead somewhere, and the codes, enumerators,
 members, parameters and files that it names exist.
 """
 
@@ -13,9 +13,10 @@ import json
 import os
 import posixpath
 import re
+from pathlib import Path
 
 from doc_anchors import check_anchors
-from gate_lib import finish, line_of, parse_root, read, tree_files
+from gate_lib import ROUTE_SPECS, finish, line_of, parse_root, read, tree_files
 
 SOURCES = (".h", ".cc", ".def", ".proto", ".sql", ".py", ".sh", ".cmake", "CMakeLists.txt", "CMakePresets.json", ".json",
            ".ts", ".mjs", ".vue", ".java",
@@ -168,13 +169,13 @@ def check_references(root, tree, problems):
             known = target.replace(".pb.h", ".proto") if target.endswith(".pb.h") else target
             if target.startswith("client/api/") and target.endswith(".h") and target not in tree.files:  # generated views
                 known = API if target == "client/api/answers.h" else target.removesuffix(".h") + ".yaml"
+            if target == ROUTE_SPECS:
+                known = API
             if not tree.has_path(known, ""):
                 problems.append(f"{name}:{number}: names {target}, which does not exist")
 
 
 API = "docs/openapi.yaml"
-# A route's pattern in the gateway: a text of its own that begins with a slash.
-_ROUTE = re.compile(r'"(/(?:v1/[^"\s]+|healthz|readyz|metrics))"')
 _CODE_WORD = re.compile(r"\b[A-Z][A-Z0-9]*_[A-Z0-9_]*[A-Z0-9]\b")
 
 
@@ -217,25 +218,21 @@ def api_names(lines):
             yield number, name
 
 
+def operations_without_handler(root: Path, tree: Tree, text: str) -> list[str]:
+    """The compiler finds the opposite mistake, because a route that is not described has no constant."""
+    sources = [read(root, name) for name in tree.files if name.startswith("node/gateway/routes/") and name.endswith(".cc")]
+    registered = {name[0].lower() + name[1:] for source in sources for name in re.findall(r"\bapi::k(\w+)", source)}
+    return [f"{API}:{line_of(text, match.start())}: no route answers {match[1]}"
+            for match in re.finditer(r"operationId: (\w+)", text) if match[1] not in registered]
+
+
 def check_api(root, tree, words, problems):
     if API not in tree.files:
         problems.append(f"{API}:1: the document is gone")
         return
     text = read(root, API)
     lines = text.split("\n")
-    documented = {}
-    for number, line in enumerate(lines, 1):
-        match = re.match(r"^  (/\S*):$", line)
-        if match:
-            documented[match.group(1)] = number
-    served = set()
-    for name in sorted(tree.files):
-        if re.match(r"node/gateway/routes/\w+_routes\.cc$", name):
-            served.update(_ROUTE.findall(read(root, name)))
-    for path, number in documented.items():
-        if path not in served:
-            problems.append(f"{API}:{number}: no route answers {path}")
-    problems += [f"{API}:1: the route {path} is not described" for path in sorted(served - set(documented))]
+    problems += operations_without_handler(root, tree, text)
     defined, used = api_components(lines)
     problems += [f"{API}:{number}: the reference {target} leads nowhere" for number, target in used if target not in defined]
     for number, name in api_names(lines):

@@ -11,7 +11,7 @@ a component that its own may not include, on one that nobody defines, or on itse
 import json
 import re
 
-from gate_lib import CPP, finish, line_of, parse_root, read, tree_files
+from gate_lib import CPP, ROUTE_SPECS, finish, line_of, parse_root, read, tree_files
 
 _INCLUDE = re.compile(r'^[ \t]*#[ \t]*include[ \t]*(["<])([^">\n]+)[">]', re.MULTILINE)
 _IMPORT = re.compile(r'^import[ \t]+(?:public[ \t]+)?"([^"]+)";', re.MULTILINE)
@@ -67,6 +67,8 @@ def check_project_include(path, where, target, files, components, problems):
         resolved = target[: -len(".pb.h")] + ".proto"
     elif target.startswith("client/api/") and target not in files:
         resolved = "client/api/view.h"  # a generated header of views stands where their base does
+    elif target == ROUTE_SPECS:
+        resolved = "node/gateway/http/router.h"  # all that the generated header includes
     if resolved not in files:
         problems.append(f'{where}: "{target}" does not resolve from the source root')
         return None

@@ -15,3 +15,15 @@ sanquan_library(
 if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
   target_compile_options(sanquan_gateway PRIVATE -Wno-mismatched-new-delete)
 endif()
+
+find_package(Python3 3.11 REQUIRED COMPONENTS Interpreter)
+set(specs ${PROJECT_BINARY_DIR}/generated/node/gateway/routes/route_specs.h)
+add_custom_command(
+  OUTPUT ${specs}
+  COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_SOURCE_DIR}/make_route_specs.py ${specs}
+  DEPENDS make_route_specs.py ${PROJECT_SOURCE_DIR}/docs/openapi.yaml ${PROJECT_SOURCE_DIR}/scripts/yaml_subset.py
+  COMMENT "Generating the gateway's routes"
+  VERBATIM)
+add_custom_target(sanquan_route_sources DEPENDS ${specs})
+# The libraries, and the checks that build nothing, wait for that one target.
+add_dependencies(sanquan_wire_sources sanquan_route_sources)

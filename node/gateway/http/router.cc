@@ -33,14 +33,16 @@ bool matches(std::string_view pattern, std::string_view path,
 
 }  // namespace
 
-void Router::add(Route route) { routes_.push_back(std::move(route)); }
+void Router::add(const RouteSpec& spec, Handler handler) {
+    routes_.push_back({std::string(spec.method), std::string(spec.pattern),
+                       std::vector<std::string>(spec.parameters.begin(), spec.parameters.end()),
+                       std::move(handler)});
+}
 
-void Router::add(std::string method, std::string pattern, std::vector<std::string> parameters,
-                 std::function<Answer(const Call&)> handler) {
-    add(Route{std::move(method), std::move(pattern), std::move(parameters),
-              [answer = std::move(handler)](const Call& call, const Reply& reply) {
-                  reply(answer(call));
-              }});
+void Router::add(const RouteSpec& spec, std::function<Answer(const Call&)> handler) {
+    add(spec, [answer = std::move(handler)](const Call& call, const Reply& reply) {
+        reply(answer(call));
+    });
 }
 
 Result<const Route*> Router::find(Call& call) const {

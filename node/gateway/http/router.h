@@ -4,13 +4,22 @@
 // Filled once at start, read by every session afterwards.
 #pragma once
 
+#include <span>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "node/gateway/http/api_types.h"
 #include "node/gateway/http/list_threads.h"
 
 namespace sanquan::node {
+
+// The requests that a route accepts. The build generates one for each operation of docs/openapi.yaml.
+struct RouteSpec {
+    std::string_view method;
+    std::string_view pattern;
+    std::span<const char* const> parameters;
+};
 
 struct Route {
     std::string method;
@@ -21,10 +30,10 @@ struct Route {
 
 class Router {
   public:
-    void add(Route route);
+    // Copies the texts of `spec`.
+    void add(const RouteSpec& spec, Handler handler);
     // As above for handlers that answer at once.
-    void add(std::string method, std::string pattern, std::vector<std::string> parameters,
-             std::function<Answer(const Call&)> handler);
+    void add(const RouteSpec& spec, std::function<Answer(const Call&)> handler);
 
     // Fills call.path_values; kNoSuchResource, kMethodNotAllowed, kBadRequest (unknown query
     // parameter).

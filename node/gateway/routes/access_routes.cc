@@ -15,6 +15,7 @@
 #include "ledger/model/hosting_keys.h"
 #include "ledger/model/organisation_id.h"
 #include "node/gateway/access/present_time.h"
+#include "node/gateway/routes/route_specs.h"
 #include "node/gateway/routes/routes.h"
 #include "node/gateway/views/assets/api_routes_view.h"
 #include "node/gateway/views/market/meter_view.h"
@@ -207,13 +208,11 @@ Result<Answer> show_service(const RouteContext& context, const Call& call,
 }  // namespace
 
 void add_access_routes(Router& router, const RouteContextPtr& context) {
-    router.add("GET", "/v1/access",
-               {"asset", "order", "grant", "use", "key", "meter", "calls", "sample", "sealed",
-                "edition", "hosted_for"},
+    router.add(api::kGetAccess,
                member_read(context, [context](const Call& call, const Viewer& viewer) {
                    return show_access(*context, call, viewer);
                }));
-    router.add("GET", "/v1/services/{organisation}", {},
+    router.add(api::kGetService,
                public_read(context, [context](const Call& call, const MaybeViewer& viewer) {
                    return show_service(*context, call, viewer);
                }));

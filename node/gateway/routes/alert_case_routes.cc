@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "node/gateway/access/alert_access.h"
+#include "node/gateway/routes/route_specs.h"
 #include "node/gateway/views/listing.h"
 #include "node/gateway/views/tables/journal_page.h"
 #include "node/gateway/views/tables/table_answer.h"
@@ -362,15 +363,8 @@ void add_alert_case_routes(Router& router, const RouteContextPtr& context) {
             },
             Reach::kPage);
     };
-    router.add({"GET",
-                "/v1/alert-cases",
-                {"day", "from", "to", "at", "zone", "format", "lang", "rule", "status", "currency",
-                 "sector", "party", "asset", "handed", "limit", "cursor", "deals", "counts"},
-                handler(list_alert_cases)});
-    router.add({"GET",
-                "/v1/alert-cases/{id}",
-                {"zone", "format", "lang", "deals"},
-                handler(show_alert_case)});
+    router.add(api::kListAlertCases, handler(list_alert_cases));
+    router.add(api::kGetAlertCase, handler(show_alert_case));
 }
 
 }  // namespace sanquan::node

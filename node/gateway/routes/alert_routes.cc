@@ -4,6 +4,7 @@
 
 #include "node/gateway/access/alert_access.h"
 #include "node/gateway/routes/alert_case_routes.h"
+#include "node/gateway/routes/route_specs.h"
 #include "node/gateway/routes/routes.h"
 #include "node/gateway/routes/year_routes.h"
 #include "node/gateway/views/listing.h"
@@ -215,16 +216,8 @@ void add_alert_routes(Router& router, const RouteContextPtr& context) {
             },
             Reach::kPage);
     };
-    router.add({"GET",
-                "/v1/reports/alerts",
-                {"day", "from", "to", "at", "zone", "format", "lang", "rule", "sector", "party",
-                 "asset", "limit", "cursor", "custody", "deals"},
-                handler(alert_report)});
-    router.add({"GET",
-                "/v1/alerts",
-                {"from", "zone", "lang", "rule", "sector", "party", "asset", "limit", "cursor",
-                 "custody", "deals"},
-                handler(alert_feed)});
+    router.add(api::kGetAlertsReport, handler(alert_report));
+    router.add(api::kListAlerts, handler(alert_feed));
     add_alert_case_routes(router, context);
 }
 

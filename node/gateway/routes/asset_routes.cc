@@ -18,6 +18,7 @@
 #include "node/gateway/access/present_time.h"
 #include "node/gateway/access/record_access.h"
 #include "node/gateway/catalogue/search_page.h"
+#include "node/gateway/routes/route_specs.h"
 #include "node/gateway/routes/routes.h"
 #include "node/gateway/views/assets/api_routes_view.h"
 #include "node/gateway/views/assets/copy_view.h"
@@ -399,48 +400,34 @@ Result<Answer> show_sale(const RouteContext& context, const Call& call) {
 }  // namespace
 
 void add_asset_routes(Router& router, const RouteContextPtr& context) {
-    const auto route = [&](const char* pattern, std::vector<std::string> parameters, auto show) {
-        router.add(
-            "GET", pattern, std::move(parameters),
-            public_read(context, [context, show](const Call& call, const MaybeViewer& viewer) {
-                return show(*context, call, viewer);
-            }));
+    const auto route = [&](const RouteSpec& spec, auto show) {
+        router.add(spec, public_read(context,
+                                     [context, show](const Call& call, const MaybeViewer& viewer) {
+                                         return show(*context, call, viewer);
+                                     }));
     };
-    router.add(
-        {"GET",
-         "/v1/assets",
-         {"sector", "region", "owner", "content", "status", "at", "zone", "cursor", "limit", "q",
-          "facets", "access", "catalogue", "publisher", "license", "format", "gone", "for_sale"},
-         public_list(router, context, [context](const Call& call, const MaybeViewer& viewer) {
-             return list_assets(*context, call, viewer);
-         })});
-    route("/v1/assets/{code}", {}, &show_asset);
-    route("/v1/assets/{code}/history", {"only", "cursor", "limit"}, &show_history);
-    route("/v1/assets/{code}/revisions", {"cursor", "limit"}, &show_revisions);
-    router.add(
-        {"GET",
-         "/v1/assets/{code}/provenance",
-         {},
-         public_list(router, context, [context](const Call& call, const MaybeViewer& viewer) {
-             return show_provenance(*context, call, viewer);
-         })});
-    router.add(
-        {"GET",
-         "/v1/assets/{code}/trace",
-         {"content", "party"},
-         public_list(router, context, [context](const Call& call, const MaybeViewer& viewer) {
-             return trace_answer(context->ledger, context->indexes->history(),
-                                 context->indexes->subjects(), call, viewer);
-         })});
-    router.add(
-        {"GET",
-         "/v1/contents/{digest}",
-         {},
-         public_list(router, context, [context](const Call& call, const MaybeViewer& viewer) {
-             return content_matches(context->ledger, context->indexes->subjects(), call, viewer);
-         })});
-    router.add("GET", "/v1/assets/{code}/sale", {"seller", "buyer", "basis_points"},
-               member_read(context, [context](const Call& call, const Viewer&) {
+    router.add(api::kListAssets,
+               public_list(router, context, [context](const Call& call, const MaybeViewer& viewer) {
+                   return list_assets(*context, call, viewer);
+               }));
+    route(api::kGetAsset, &show_asset);
+    route(api::kGetAssetHistory, &show_history);
+    route(api::kListAssetRevisions, &show_revisions);
+    router.add(api::kGetProvenance,
+               public_list(router, context, [context](const Call& call, const MaybeViewer& viewer) {
+                   return show_provenance(*context, call, viewer);
+               }));
+    router.add(api::kGetTrace,
+               public_list(router, context, [context](const Call& call, const MaybeViewer& viewer) {
+                   return trace_answer(context->ledger, context->indexes->history(),
+                                       context->indexes->subjects(), call, viewer);
+               }));
+    router.add(api::kGetContent,
+               public_list(router, context, [context](const Call& call, const MaybeViewer& viewer) {
+                   return content_matches(context->ledger, context->indexes->subjects(), call,
+                                          viewer);
+               }));
+    router.add(api::kGetSaleTerms, member_read(context, [context](const Call& call, const Viewer&) {
                    return show_sale(*context, call);
                }));
 }

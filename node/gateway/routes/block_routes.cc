@@ -9,6 +9,7 @@
 #include "ledger/codec/transaction.pb.h"
 #include "ledger/model/block.h"
 #include "node/gateway/http/problem.h"
+#include "node/gateway/routes/route_specs.h"
 #include "node/gateway/routes/routes.h"
 #include "node/gateway/views/receipt_json.h"
 #include "node/gateway/views/transaction_view.h"
@@ -94,11 +95,11 @@ Result<Answer> show_block(const RouteContext& context, const Call& call, const V
 }  // namespace
 
 void add_block_routes(Router& router, const RouteContextPtr& context) {
-    router.add("GET", "/v1/headers/{height}", {},
+    router.add(api::kGetHeader,
                public_read(context, [context](const Call& call, const MaybeViewer&) {
                    return show_header(*context, call);
                }));
-    router.add("GET", "/v1/blocks/{height}", {},
+    router.add(api::kGetBlock,
                member_read(context, [context](const Call& call, const Viewer& viewer) {
                    return show_block(*context, call, viewer);
                }));

@@ -1,7 +1,7 @@
 // A party's statement, invoices and month (docs/reference/books.md).
 #include <memory>
-#include <utility>
 
+#include "node/gateway/routes/route_specs.h"
 #include "node/gateway/routes/routes.h"
 #include "node/gateway/views/tables/books_page.h"
 
@@ -9,20 +9,17 @@ namespace sanquan::node {
 
 void add_books_routes(Router& router, const RouteContextPtr& context) {
     const auto kept = std::make_shared<KeptBooks>();
-    const auto route = [&](const char* path, Book book, std::vector<std::string> parameters) {
-        parameters.insert(parameters.end(), {"month", "party", "currency", "zone", "format", "lang",
-                                             "limit", "cursor"});
+    const auto route = [&](const RouteSpec& spec, Book book) {
         const auto show = [context, kept, book](const Call& call, const Viewer& viewer) {
             return books_answer(context->ledger, context->indexes->history(), *kept, call, viewer,
                                 book);
         };
-        router.add({"GET", path, std::move(parameters),
-                    member_list(router, context, show,
-                                book == Book::kStatement ? Reach::kPage : Reach::kWholeState)});
+        router.add(spec, member_list(router, context, show,
+                                     book == Book::kStatement ? Reach::kPage : Reach::kWholeState));
     };
-    route("/v1/books/statement", Book::kStatement, {"from", "to", "day", "at"});
-    route("/v1/books/invoices", Book::kInvoices, {"months", "part", "vat", "table", "as_issued"});
-    route("/v1/books/month", Book::kMonth, {"vat", "table", "as_issued"});
+    route(api::kGetBooksStatement, Book::kStatement);
+    route(api::kGetBooksInvoices, Book::kInvoices);
+    route(api::kGetBooksMonth, Book::kMonth);
 }
 
 }  // namespace sanquan::node

@@ -12,6 +12,7 @@
 #include "ledger/model/state_keys.h"
 #include "node/gateway/access/asset_access.h"
 #include "node/gateway/catalogue/dcat.h"
+#include "node/gateway/routes/route_specs.h"
 #include "node/gateway/routes/routes.h"
 #include "node/gateway/views/assets/provision_view.h"
 #include "node/gateway/views/listing.h"
@@ -225,16 +226,11 @@ void add_catalogue_routes(Router& router, const RouteContextPtr& context) {
             return show(*context, call, viewer);
         };
     };
-    router.add({"GET",
-                "/v1/catalogue",
-                {"format", "portal", "catalogue", "sector", "cursor", "limit"},
-                public_list(router, context, in_context(&show_catalogue))});
-    router.add("GET", "/v1/catalogue/datasets/{code}", {"format", "portal"},
+    router.add(api::kGetCatalogue, public_list(router, context, in_context(&show_catalogue)));
+    router.add(api::kGetCatalogueDataset,
                public_read(context, in_context(&show_catalogue_dataset)));
-    router.add({"GET",
-                "/v1/catalogue/entries",
-                {"catalogue", "cursor", "limit"},
-                public_list(router, context, in_context(&list_catalogue_entries))});
+    router.add(api::kListCatalogueEntries,
+               public_list(router, context, in_context(&list_catalogue_entries)));
 }
 
 }  // namespace sanquan::node

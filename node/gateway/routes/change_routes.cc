@@ -12,6 +12,7 @@
 #include "ledger/codec/json_format.h"
 #include "ledger/model/state_record.h"
 #include "node/gateway/access/record_access.h"
+#include "node/gateway/routes/route_specs.h"
 #include "node/gateway/routes/routes.h"
 #include "node/gateway/views/listing.h"
 #include "node/gateway/views/period.h"
@@ -135,7 +136,7 @@ Result<Answer> list_changes(const LedgerService& ledger, const Call& call, const
 }  // namespace
 
 void add_change_routes(Router& router, const RouteContextPtr& context) {
-    router.add("GET", "/v1/changes", {"from", "types", "own", "limit"},
+    router.add(api::kListChanges,
                member_read(context, [context](const Call& call, const Viewer& viewer) {
                    return list_changes(context->ledger, call, viewer);
                }));

@@ -24,7 +24,7 @@ Status add_console_routes(Router& router, const RouteContextPtr& context,
                               {"Referrer-Policy", "no-referrer"}};
             return answer;
         };
-        router.add("GET", entry.first, {}, public_read(context, serve));
+        router.add({"GET", entry.first, {}}, public_read(context, serve));
     }
     return {};
 }

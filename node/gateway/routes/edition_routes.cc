@@ -20,6 +20,7 @@
 #include "node/gateway/access/host_access.h"
 #include "node/gateway/access/present_time.h"
 #include "node/gateway/access/record_access.h"
+#include "node/gateway/routes/route_specs.h"
 #include "node/gateway/routes/routes.h"
 #include "node/gateway/views/assets/inspection_view.h"
 #include "node/gateway/views/assets/series_view.h"
@@ -217,16 +218,15 @@ Result<Answer> show_inspections(const RouteContext& context, const Call& call,
 }  // namespace
 
 void add_edition_routes(Router& router, const RouteContextPtr& context) {
-    router.add("GET", "/v1/assets/{code}/inspections", {"file"},
+    router.add(api::kGetInspections,
                public_read(context, [context](const Call& call, const MaybeViewer& viewer) {
                    return show_inspections(*context, call, viewer);
                }));
-    router.add("GET", "/v1/assets/{code}/editions",
-               {"after", "before", "newest", "limit", "grant", "order"},
+    router.add(api::kListEditions,
                public_read(context, [context](const Call& call, const MaybeViewer& viewer) {
                    return list_editions(*context, call, viewer);
                }));
-    router.add("GET", "/v1/assets/{code}/editions/{number}", {"grant", "order"},
+    router.add(api::kGetEdition,
                public_read(context, [context](const Call& call, const MaybeViewer& viewer) {
                    return show_edition(*context, call, viewer);
                }));

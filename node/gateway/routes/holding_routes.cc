@@ -14,6 +14,7 @@
 #include "node/gateway/access/host_access.h"
 #include "node/gateway/access/own_candidates.h"
 #include "node/gateway/access/present_time.h"
+#include "node/gateway/routes/route_specs.h"
 #include "node/gateway/routes/routes.h"
 #include "node/gateway/views/listing.h"
 #include "node/gateway/views/market/holding_view.h"
@@ -154,29 +155,25 @@ Result<Answer> list_customers(const RouteContext& context, const Call& call, con
 
 void add_holding_routes(Router& router, const RouteContextPtr& context) {
     router.add(
-        {"GET",
-         "/v1/holdings",
-         {"asset", "cursor", "limit"},
-         [one = member_read(context,
-                            [context](const Call& call, const Viewer& viewer) {
-                                return show_holding(*context, call, call.query.at("asset"), viewer);
-                            }),
-          list = member_list(router, context, [context](const Call& call, const Viewer& viewer) {
-              return list_holdings(*context, call, viewer);
-          })](Call call, const Reply& reply) {
-             // Followers ask about one asset often, and must not queue behind long lists.
-             if (call.parameter("asset")) {
-                 reply(one(call));
-             } else {
-                 list(std::move(call), reply);
-             }
-         }});
-    router.add({"GET",
-                "/v1/assets/{code}/customers",
-                {"cursor", "limit"},
-                member_list(router, context, [context](const Call& call, const Viewer& viewer) {
-                    return list_customers(*context, call, viewer);
-                })});
+        api::kListHoldings,
+        [one = member_read(context,
+                           [context](const Call& call, const Viewer& viewer) {
+                               return show_holding(*context, call, call.query.at("asset"), viewer);
+                           }),
+         list = member_list(router, context, [context](const Call& call, const Viewer& viewer) {
+             return list_holdings(*context, call, viewer);
+         })](Call call, const Reply& reply) {
+            // Followers ask about one asset often, and must not queue behind long lists.
+            if (call.parameter("asset")) {
+                reply(one(call));
+            } else {
+                list(std::move(call), reply);
+            }
+        });
+    router.add(api::kListCustomers,
+               member_list(router, context, [context](const Call& call, const Viewer& viewer) {
+                   return list_customers(*context, call, viewer);
+               }));
 }
 
 }  // namespace sanquan::node

@@ -22,6 +22,7 @@
 #include "ledger/model/hosting_keys.h"
 #include "ledger/model/organisation_id.h"
 #include "node/gateway/access/present_time.h"
+#include "node/gateway/routes/route_specs.h"
 #include "node/gateway/routes/routes.h"
 #include "node/gateway/views/assets/served_view.h"
 #include "node/gateway/views/listing.h"
@@ -214,19 +215,15 @@ Result<Answer> show_uploader(const RouteContext& context, const Call& call, cons
 }  // namespace
 
 void add_host_routes(Router& router, const RouteContextPtr& context) {
-    router.add({"GET",
-                "/v1/hosts",
-                {"cursor", "limit"},
-                public_list(router, context, [context](const Call& call, const MaybeViewer&) {
-                    return list_hosts(*context, call);
-                })});
-    router.add({"GET",
-                "/v1/hosts/{organisation}/assets",
-                {"asset", "seller", "cursor", "limit"},
-                member_list(router, context, [context](const Call& call, const Viewer& viewer) {
-                    return list_hosted(*context, call, viewer);
-                })});
-    router.add("GET", "/v1/hosts/{organisation}/uploader", {"key", "asset", "content"},
+    router.add(api::kListHosts,
+               public_list(router, context, [context](const Call& call, const MaybeViewer&) {
+                   return list_hosts(*context, call);
+               }));
+    router.add(api::kListHostedAssets,
+               member_list(router, context, [context](const Call& call, const Viewer& viewer) {
+                   return list_hosted(*context, call, viewer);
+               }));
+    router.add(api::kGetUploader,
                member_read(context, [context](const Call& call, const Viewer& viewer) {
                    return show_uploader(*context, call, viewer);
                }));

@@ -4,6 +4,7 @@
 #include "ledger/base/number.h"
 #include "node/gateway/access/reader_rows.h"
 #include "node/gateway/access/visible_journal.h"
+#include "node/gateway/routes/route_specs.h"
 #include "node/gateway/routes/routes.h"
 #include "node/gateway/views/history_gap.h"
 #include "node/gateway/views/listing.h"
@@ -83,37 +84,25 @@ Result<Answer> show_height_at(const LedgerService& ledger, const Call& call) {
 }  // namespace
 
 void add_journal_routes(Router& router, const RouteContextPtr& context) {
-    router.add({"GET",
-                "/v1/journal",
-                {"from", "to", "day", "at", "zone", "format", "lang", "party", "asset", "sector",
-                 "kind", "code", "reference", "order", "keys", "limit", "cursor"},
-                member_list(
-                    router, context,
-                    [context](const Call& call, const Viewer& viewer) {
-                        return show_journal(*context, call, viewer);
-                    },
-                    Reach::kPage)});
-    router.add({"GET",
-                "/v1/statement",
-                {"from", "to", "day", "at", "zone", "format", "lang", "party", "currency", "limit",
-                 "cursor", "details"},
-                member_list(
-                    router, context,
-                    [context](const Call& call, const Viewer& viewer) {
-                        return show_statement(*context, call, viewer);
-                    },
-                    Reach::kPage)});
-    router.add({"GET",
-                "/v1/deals",
-                {"from", "to", "day", "at", "zone", "format", "lang", "party", "asset", "products",
-                 "sector", "table", "rows", "limit", "cursor"},
-                member_list(
-                    router, context,
-                    [context](const Call& call, const Viewer& viewer) {
-                        return show_deals(*context, call, viewer);
-                    },
-                    Reach::kPage)});
-    router.add("GET", "/v1/time/{when}", {"zone"},
+    router.add(api::kGetJournal, member_list(
+                                     router, context,
+                                     [context](const Call& call, const Viewer& viewer) {
+                                         return show_journal(*context, call, viewer);
+                                     },
+                                     Reach::kPage));
+    router.add(api::kGetStatement, member_list(
+                                       router, context,
+                                       [context](const Call& call, const Viewer& viewer) {
+                                           return show_statement(*context, call, viewer);
+                                       },
+                                       Reach::kPage));
+    router.add(api::kGetDeals, member_list(
+                                   router, context,
+                                   [context](const Call& call, const Viewer& viewer) {
+                                       return show_deals(*context, call, viewer);
+                                   },
+                                   Reach::kPage));
+    router.add(api::kGetBlockAtTime,
                public_read(context, [context](const Call& call, const MaybeViewer& /*viewer*/) {
                    return show_height_at(context->ledger, call);
                }));

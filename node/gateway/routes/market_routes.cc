@@ -17,15 +17,16 @@
 #include "ledger/model/state_keys.h"
 #include "node/gateway/access/asset_access.h"
 #include "node/gateway/access/host_access.h"
+#include "node/gateway/access/market_access.h"
 #include "node/gateway/access/own_candidates.h"
 #include "node/gateway/access/statement_access.h"
 #include "node/gateway/catalogue/search_page.h"
 #include "node/gateway/catalogue/shop_page.h"
+#include "node/gateway/routes/route_specs.h"
 #include "node/gateway/routes/routes.h"
 #include "node/gateway/views/assets/effective_status.h"
 #include "node/gateway/views/assets/inspection_view.h"
 #include "node/gateway/views/listing.h"
-#include "node/gateway/views/market/hearing_view.h"
 #include "node/gateway/views/market/holding_view.h"
 #include "node/gateway/views/market/listing_about.h"
 #include "node/gateway/views/market/open_end.h"
@@ -354,51 +355,36 @@ Result<Answer> show_order(const RouteContext& context, const Call& call, const V
 }  // namespace
 
 void add_market_routes(Router& router, const RouteContextPtr& context) {
-    router.add(
-        {"GET",
-         "/v1/shop",
-         {"q", "order", "sector", "asset", "frequency", "min_price", "max_price", "currency", "way",
-          "cursor", "limit"},
-         public_list(router, context, [context](const Call& call, const MaybeViewer& viewer) {
-             return shop_page(context->ledger, *context->indexes, call, viewer);
-         })});
-    router.add(
-        {"GET",
-         "/v1/market/listings",
-         {"q", "open", "details", "sector", "asset", "status", "at", "zone", "cursor", "limit"},
-         public_list(router, context, [context](const Call& call, const MaybeViewer& viewer) {
-             return list_listings(*context, call, viewer);
-         })});
-    router.add("GET", "/v1/market/listings/{id}", {},
+    router.add(api::kListOffers,
+               public_list(router, context, [context](const Call& call, const MaybeViewer& viewer) {
+                   return shop_page(context->ledger, *context->indexes, call, viewer);
+               }));
+    router.add(api::kListListings,
+               public_list(router, context, [context](const Call& call, const MaybeViewer& viewer) {
+                   return list_listings(*context, call, viewer);
+               }));
+    router.add(api::kGetListing,
                public_read(context, [context](const Call& call, const MaybeViewer& viewer) {
                    return show_listing(*context, call, viewer);
                }));
-    router.add({"GET",
-                "/v1/market/listings/{id}/purchase",
-                {},
-                member_list(router, context, [context](const Call& call, const Viewer& viewer) {
-                    return show_own_purchase(context->ledger, context->indexes->subjects(), call,
-                                             viewer.organisation);
-                })});
-    router.add({"GET",
-                "/v1/market/orders",
-                {"asset", "delivered", "details", "status", "cursor", "limit"},
-                member_list(router, context, [context](const Call& call, const Viewer& viewer) {
-                    return list_orders(*context, call, viewer);
-                })});
-    router.add({"GET",
-                "/v1/market/complaints",
-                {"cursor", "limit"},
-                member_list(router, context, [context](const Call& call, const Viewer& viewer) {
-                    return list_complaints(*context, call, viewer);
-                })});
-    router.add({"GET",
-                "/v1/deposits",
-                {"asset", "ripe", "cursor", "limit"},
-                member_list(router, context, [context](const Call& call, const Viewer& viewer) {
-                    return list_deposits(*context, call, viewer);
-                })});
-    router.add("GET", "/v1/market/orders/{id}", {},
+    router.add(api::kGetOwnPurchase,
+               member_list(router, context, [context](const Call& call, const Viewer& viewer) {
+                   return show_own_purchase(context->ledger, context->indexes->subjects(), call,
+                                            viewer.organisation);
+               }));
+    router.add(api::kListOrders,
+               member_list(router, context, [context](const Call& call, const Viewer& viewer) {
+                   return list_orders(*context, call, viewer);
+               }));
+    router.add(api::kListComplaints,
+               member_list(router, context, [context](const Call& call, const Viewer& viewer) {
+                   return list_complaints(*context, call, viewer);
+               }));
+    router.add(api::kListDeposits,
+               member_list(router, context, [context](const Call& call, const Viewer& viewer) {
+                   return list_deposits(*context, call, viewer);
+               }));
+    router.add(api::kGetOrder,
                member_read(context, [context](const Call& call, const Viewer& viewer) {
                    return show_order(*context, call, viewer);
                }));

@@ -15,6 +15,7 @@
 #include "ledger/crypto/digest.h"
 #include "ledger/model/state_keys.h"
 #include "node/gateway/access/record_access.h"
+#include "node/gateway/routes/route_specs.h"
 #include "node/gateway/routes/routes.h"
 #include "node/gateway/views/listing.h"
 #include "node/index/candidates.h"
@@ -153,21 +154,19 @@ Result<Answer> show_draft(const RouteContext& context, const Call& call, const V
 }  // namespace
 
 void add_membership_routes(Router& router, const RouteContextPtr& context) {
-    router.add("GET", "/v1/nodes", {"cursor", "limit"},
+    router.add(api::kListNodes,
                public_read(context, [context](const Call& call, const MaybeViewer&) {
                    return list_nodes(*context, call);
                }));
-    router.add("GET", "/v1/epochs", {"cursor", "limit"},
+    router.add(api::kListEpochs,
                public_read(context, [context](const Call& call, const MaybeViewer&) {
                    return list_epochs(*context, call);
                }));
-    router.add({"GET",
-                "/v1/drafts",
-                {"cursor", "limit"},
-                member_list(router, context, [context](const Call& call, const Viewer& viewer) {
-                    return list_drafts(*context, call, viewer);
-                })});
-    router.add("GET", "/v1/drafts/{id}", {},
+    router.add(api::kListDrafts,
+               member_list(router, context, [context](const Call& call, const Viewer& viewer) {
+                   return list_drafts(*context, call, viewer);
+               }));
+    router.add(api::kGetDraft,
                member_read(context, [context](const Call& call, const Viewer& viewer) {
                    return show_draft(*context, call, viewer);
                }));

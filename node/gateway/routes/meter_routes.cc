@@ -5,6 +5,7 @@
 #include "contracts/core/records.h"
 #include "ledger/model/meter_keys.h"
 #include "node/gateway/access/record_access.h"
+#include "node/gateway/routes/route_specs.h"
 #include "node/gateway/routes/routes.h"
 #include "node/gateway/views/listing.h"
 #include "node/gateway/views/market/meter_view.h"
@@ -65,13 +66,11 @@ Result<Answer> show_meter(const RouteContext& context, const Call& call, const V
 }  // namespace
 
 void add_meter_routes(Router& router, const RouteContextPtr& context) {
-    router.add({"GET",
-                "/v1/meters",
-                {"asset", "order", "cursor", "limit"},
-                member_list(router, context, [context](const Call& call, const Viewer& viewer) {
-                    return list_meters(*context, call, viewer);
-                })});
-    router.add("GET", "/v1/meters/{id}", {},
+    router.add(api::kListMeters,
+               member_list(router, context, [context](const Call& call, const Viewer& viewer) {
+                   return list_meters(*context, call, viewer);
+               }));
+    router.add(api::kGetMeter,
                member_read(context, [context](const Call& call, const Viewer& viewer) {
                    return show_meter(*context, call, viewer);
                }));

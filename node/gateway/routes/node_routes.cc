@@ -15,6 +15,7 @@
 #include "ledger/store/check_report.h"
 #include "ledger/store/storage_faults.h"
 #include "node/gateway/http/problem.h"
+#include "node/gateway/routes/route_specs.h"
 #include "node/gateway/routes/routes.h"
 #include "node/gateway/views/history_gap.h"
 
@@ -213,29 +214,27 @@ Result<Answer> open_events(const RouteContext& context, const Call& call) {
 }  // namespace
 
 void add_node_routes(Router& router, const RouteContextPtr& context) {
-    router.add("GET", "/v1/status", {},
-               public_read(context, [context](const Call&, const MaybeViewer&) {
+    router.add(api::kGetStatus, public_read(context, [context](const Call&, const MaybeViewer&) {
                    return show_status(*context);
                }));
-    router.add("GET", "/v1/genesis", {"format"},
+    router.add(api::kGetGenesis,
                public_read(context, [context](const Call& call, const MaybeViewer&) {
                    return show_genesis(*context, call);
                }));
-    router.add("GET", "/v1/checkpoints", {},
+    router.add(api::kListCheckpoints,
                public_read(context, [context](const Call&, const MaybeViewer&) {
                    return show_checkpoints(*context);
                }));
-    router.add("GET", "/v1/events", {"after"},
+    router.add(api::kFollowEvents,
                public_read(context, [context](const Call& call, const MaybeViewer&) {
                    return open_events(*context, call);
                }));
-    router.add("GET", "/v1/evidence", {},
-               public_read(context, [context](const Call&, const MaybeViewer&) {
+    router.add(api::kListEvidence, public_read(context, [context](const Call&, const MaybeViewer&) {
                    return show_evidence(*context);
                }));
-    router.add("GET", "/readyz", {}, [context](const Call&) { return show_readiness(*context); });
-    router.add("GET", "/healthz", {}, [context](const Call&) { return show_health(*context); });
-    router.add("GET", "/metrics", {}, [context](const Call& call) {
+    router.add(api::kGetReadiness, [context](const Call&) { return show_readiness(*context); });
+    router.add(api::kGetHealth, [context](const Call&) { return show_health(*context); });
+    router.add(api::kGetMetrics, [context](const Call& call) {
         // A budget of its own, so that other reads from the scraper's address do not make it blind.
         const std::string budget = "metrics " + call.remote;
         const auto now = AdmissionGate::Clock::now();

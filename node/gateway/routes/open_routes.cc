@@ -9,6 +9,7 @@
 #include "ledger/base/number.h"
 #include "ledger/codec/json_format.h"
 #include "node/gateway/access/present_time.h"
+#include "node/gateway/routes/route_specs.h"
 #include "node/gateway/routes/routes.h"
 #include "node/gateway/views/assets/open_file.h"
 
@@ -63,7 +64,7 @@ Result<Answer> show_open_file(const RouteContext& context, const Call& call) {
 }  // namespace
 
 void add_open_routes(Router& router, const RouteContextPtr& context) {
-    router.add("GET", "/v1/open/{code}", {"edition", "content"},
+    router.add(api::kGetOpenFile,
                public_read(context, [context](const Call& call, const MaybeViewer&) {
                    return show_open_file(*context, call);
                }));

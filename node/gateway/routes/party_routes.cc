@@ -24,6 +24,7 @@
 #include "node/gateway/access/asset_access.h"
 #include "node/gateway/access/own_grants.h"
 #include "node/gateway/access/present_time.h"
+#include "node/gateway/routes/route_specs.h"
 #include "node/gateway/routes/routes.h"
 #include "node/gateway/views/assets/grant_terms.h"
 #include "node/gateway/views/assets/use_view.h"
@@ -435,27 +436,22 @@ Result<Answer> list_organisations(const RouteContext& context, const Call& call,
 }  // namespace
 
 void add_party_routes(Router& router, const RouteContextPtr& context) {
-    const auto open = [&](const char* pattern, std::vector<std::string> parameters, auto show) {
-        router.add(
-            "GET", pattern, std::move(parameters),
-            public_read(context, [context, show](const Call& call, const MaybeViewer& viewer) {
-                return show(*context, call, viewer);
-            }));
+    const auto open = [&](const RouteSpec& spec, auto show) {
+        router.add(spec, public_read(context,
+                                     [context, show](const Call& call, const MaybeViewer& viewer) {
+                                         return show(*context, call, viewer);
+                                     }));
     };
     const auto for_member = [&](auto show) {
         return [context, show](const Call& call, const Viewer& viewer) {
             return show(*context, call, viewer);
         };
     };
-    open("/v1/organisations", {"at", "zone", "cursor", "limit"}, &list_organisations);
-    open("/v1/organisations/{id}", {}, &show_organisation);
-    open("/v1/supply", {}, &show_supply);
-    router.add("GET", "/v1/balances/{organisation}", {},
-               member_read(context, for_member(&show_balances)));
-    router.add({"GET",
-                "/v1/rights",
-                {"asset", "holder", "at", "cursor", "edition", "time_ms", "content"},
-                member_list(router, context, for_member(&show_rights))});
+    open(api::kListOrganisations, &list_organisations);
+    open(api::kGetOrganisation, &show_organisation);
+    open(api::kGetSupply, &show_supply);
+    router.add(api::kGetBalances, member_read(context, for_member(&show_balances)));
+    router.add(api::kGetRights, member_list(router, context, for_member(&show_rights)));
 }
 
 }  // namespace sanquan::node

@@ -5,6 +5,7 @@
 #include "ledger/proof/voucher.h"
 #include "node/gateway/access/proof_access.h"
 #include "node/gateway/access/record_access.h"
+#include "node/gateway/routes/route_specs.h"
 #include "node/gateway/routes/routes.h"
 #include "node/gateway/views/history_entry.h"
 #include "node/gateway/views/history_gap.h"
@@ -131,29 +132,26 @@ Result<Answer> give_trust_file(const RouteContext& context) {
 }  // namespace
 
 void add_proof_routes(Router& router, const RouteContextPtr& context) {
-    router.add("GET", "/v1/proofs/receipt/{id}", {},
+    router.add(api::kProveReceipt,
                member_read(context, [context](const Call& call, const Viewer& viewer) {
                    return prove_receipt(*context, call, viewer);
                }));
-    router.add({"GET",
-                "/v1/proofs/trade",
-                {"id", "reference"},
-                member_list(router, context, [context](const Call& call, const Viewer& viewer) {
-                    return prove_trade(*context, call, viewer);
-                })});
-    router.add("GET", "/v1/proofs/state", {"key", "at"},
+    router.add(api::kProveTrade,
+               member_list(router, context, [context](const Call& call, const Viewer& viewer) {
+                   return prove_trade(*context, call, viewer);
+               }));
+    router.add(api::kProveState,
                public_read(context, [context](const Call& call, const MaybeViewer& viewer) {
                    return prove_state(*context, call, viewer);
                }));
-    router.add("GET", "/v1/proofs/checkpoint", {"at"},
+    router.add(api::kProveCheckpoint,
                public_read(context, [context](const Call& call, const MaybeViewer&) {
                    return give_checkpoint(*context, call);
                }));
-    router.add("GET", "/v1/proofs/trust", {},
-               public_read(context, [context](const Call&, const MaybeViewer&) {
+    router.add(api::kGetTrustFile, public_read(context, [context](const Call&, const MaybeViewer&) {
                    return give_trust_file(*context);
                }));
-    router.add("GET", "/v1/proofs/consistency", {"from", "to"},
+    router.add(api::kProveConsistency,
                public_read(context, [context](const Call& call, const MaybeViewer&) {
                    return prove_consistency(*context, call);
                }));

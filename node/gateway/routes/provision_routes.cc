@@ -14,6 +14,7 @@
 #include "ledger/base/number.h"
 #include "ledger/model/asset_code.h"
 #include "node/gateway/access/asset_access.h"
+#include "node/gateway/routes/route_specs.h"
 #include "node/gateway/routes/routes.h"
 #include "node/gateway/views/assets/entrusting_view.h"
 #include "node/gateway/views/assets/provision_view.h"
@@ -205,22 +206,12 @@ void add_provision_routes(Router& router, const RouteContextPtr& context) {
             return read(*context, call, viewer);
         };
     };
-    router.add({"GET",
-                "/v1/assets/{code}/provision",
-                {},
-                public_list(router, context, with_context(show_provision))});
-    router.add({"GET",
-                "/v1/assets/{code}/holders",
-                {"cursor", "limit"},
-                member_list(router, context, with_context(list_data_holders))});
-    router.add({"GET",
-                "/v1/provisions",
-                {"side", "way", "cursor", "limit"},
-                member_list(router, context, with_context(list_provisions))});
-    router.add({"GET",
-                "/v1/applications",
-                {"side", "asset", "status", "cursor", "limit"},
-                member_list(router, context, with_context(list_data_applications))});
+    router.add(api::kGetProvision, public_list(router, context, with_context(show_provision)));
+    router.add(api::kListDataHolders,
+               member_list(router, context, with_context(list_data_holders)));
+    router.add(api::kListProvisions, member_list(router, context, with_context(list_provisions)));
+    router.add(api::kListDataApplications,
+               member_list(router, context, with_context(list_data_applications)));
 }
 
 }  // namespace sanquan::node

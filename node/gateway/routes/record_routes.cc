@@ -6,11 +6,12 @@
 #include "ledger/base/limits.h"
 #include "ledger/codec/json_format.h"
 #include "ledger/model/state_record.h"
-#include "node/gateway/access/bank_records.h"
 #include "node/gateway/access/own_candidates.h"
 #include "node/gateway/access/record_access.h"
+#include "node/gateway/routes/route_specs.h"
 #include "node/gateway/routes/routes.h"
 #include "node/gateway/views/assets/grant_terms.h"
+#include "node/gateway/views/bank_records.h"
 #include "node/gateway/views/listing.h"
 #include "node/gateway/views/market/agreed_price.h"
 #include "node/reports/proposal_words.h"
@@ -137,17 +138,15 @@ void add_record_routes(Router& router, const RouteContextPtr& context) {
     const auto read = [context](const Call& call, const MaybeViewer& viewer) {
         return read_records(*context, call, viewer);
     };
-    router.add({"GET",
-                "/v1/records",
-                {"key", "cursor", "limit", "follow", "from_day"},
-                [one = public_read(context, read), list = public_list(router, context, read)](
-                    Call call, const Reply& reply) {
-                    if (call.parameter("key").value_or("").ends_with('/')) {
-                        list(std::move(call), reply);
-                    } else {
-                        reply(one(call));
-                    }
-                }});
+    router.add(api::kListRecords,
+               [one = public_read(context, read), list = public_list(router, context, read)](
+                   Call call, const Reply& reply) {
+                   if (call.parameter("key").value_or("").ends_with('/')) {
+                       list(std::move(call), reply);
+                   } else {
+                       reply(one(call));
+                   }
+               });
 }
 
 }  // namespace sanquan::node

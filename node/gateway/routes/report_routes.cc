@@ -10,6 +10,7 @@
 #include "ledger/state/read_meter.h"
 #include "node/gateway/access/reader_rows.h"
 #include "node/gateway/access/visible_journal.h"
+#include "node/gateway/routes/route_specs.h"
 #include "node/gateway/routes/routes.h"
 #include "node/gateway/routes/year_routes.h"
 #include "node/gateway/views/listing.h"
@@ -186,30 +187,28 @@ Result<Sheet> load_report(const RouteContext& context, const Call& call, const V
 }
 
 void add_report_routes(Router& router, const RouteContextPtr& context) {
-    const auto route = [&](const char* path, Report report, std::vector<std::string> parameters) {
-        parameters.insert(parameters.end(), {"from", "to", "day", "at", "zone", "format", "lang"});
+    const auto route = [&](const RouteSpec& spec, Report report) {
         const auto show = [context, report](const Call& call, const Viewer& viewer) {
             return show_report(*context, call, viewer, report);
         };
-        router.add({"GET", path, std::move(parameters),
-                    member_list(router, context, show, Reach::kWholeState)});
+        router.add(spec, member_list(router, context, show, Reach::kWholeState));
     };
-    route("/v1/reports/market-day", reports::market_day, {"sector", "top", "net"});
-    route("/v1/reports/market-trend", reports::market_trend, {"sector", "currency", "net", "step"});
-    route("/v1/reports/pairs", reports::pairs, {"sector", "party", "asset", "currency", "top"});
-    route("/v1/reports/catalogue", reports::catalogue, {"obtainable"});
-    route("/v1/reports/platforms", reports::platforms, {});
-    route("/v1/reports/targets", reports::targets, {"net", "obtainable"});
-    route("/v1/reports/plan", reports::plan, {"sector", "top"});
-    route("/v1/reports/requests", reports::requests, {"sector", "top"});
-    route("/v1/reports/disclosure", reports::disclosure, {"top", "net"});
-    route("/v1/reports/complaints", reports::complaints_by_seller, {"sector"});
-    route("/v1/reports/scorecard", reports::scorecard, {"obtainable"});
-    route("/v1/reports/due", reports::due, {"party", "within", "top"});
-    route("/v1/reports/descendants", reports::descendants, {"asset", "top", "net"});
-    route("/v1/reports/money", reports::money, {});
-    route("/v1/reports/custody", reports::custody, {"party", "currency", "top"});
-    route("/v1/reports/reconciliation", reports::reconciliation, {"currency", "top"});
+    route(api::kGetMarketDay, reports::market_day);
+    route(api::kGetMarketTrend, reports::market_trend);
+    route(api::kGetUnusualPairs, reports::pairs);
+    route(api::kGetCatalogueReport, reports::catalogue);
+    route(api::kGetPlatformsReport, reports::platforms);
+    route(api::kGetTargetsReport, reports::targets);
+    route(api::kGetPlanReport, reports::plan);
+    route(api::kGetRequestsReport, reports::requests);
+    route(api::kGetDisclosureReport, reports::disclosure);
+    route(api::kGetComplaintsReport, reports::complaints_by_seller);
+    route(api::kGetScorecard, reports::scorecard);
+    route(api::kGetDueReport, reports::due);
+    route(api::kGetDescendantsReport, reports::descendants);
+    route(api::kGetMoneyReport, reports::money);
+    route(api::kGetCustodyReport, reports::custody);
+    route(api::kGetReconciliationReport, reports::reconciliation);
     add_year_route(router, context);
     const auto show_waiting = [context](const Call& call, const Viewer& viewer) -> Result<Answer> {
         if (!asks_for_task_page(call)) {
@@ -218,11 +217,7 @@ void add_report_routes(Router& router, const RouteContextPtr& context) {
         SANQUAN_TRY_ASSIGN(const auto options, report_options(call, *context->ledger.state().view));
         return task_answer(context->ledger, *context->indexes, call, viewer, options);
     };
-    router.add({"GET",
-                "/v1/waiting",
-                {"within", "top", "from", "to", "day", "at", "zone", "format", "lang", "limit",
-                 "cursor", "q", "kind", "sector", "late", "order"},
-                member_list(router, context, show_waiting, Reach::kInbox)});
+    router.add(api::kGetWaiting, member_list(router, context, show_waiting, Reach::kInbox));
 }
 
 }  // namespace sanquan::node

@@ -12,6 +12,7 @@
 #include "ledger/model/form_words.h"
 #include "ledger/model/policy_keys.h"
 #include "node/gateway/access/statement_access.h"
+#include "node/gateway/routes/route_specs.h"
 #include "node/gateway/routes/routes.h"
 
 namespace sanquan::node {
@@ -132,8 +133,8 @@ void add_rule_routes(Router& router, const RouteContextPtr& context) {
                                return list(*context, call);
                            });
     };
-    router.add("GET", "/v1/rules", {}, open(list_rule_tables));
-    router.add("GET", "/v1/rules/{table}", {"key"}, open(list_rule_rows));
+    router.add(api::kListRuleTables, open(list_rule_tables));
+    router.add(api::kListRuleRows, open(list_rule_rows));
 }
 
 }  // namespace sanquan::node

@@ -10,6 +10,7 @@
 #include "ledger/codec/state_market.pb.h"
 #include "ledger/model/state_keys.h"
 #include "node/gateway/access/present_time.h"
+#include "node/gateway/routes/route_specs.h"
 #include "node/gateway/routes/routes.h"
 #include "node/gateway/views/assets/effective_status.h"
 #include "node/gateway/views/assets/served_view.h"
@@ -60,12 +61,10 @@ Result<Answer> list_served(const RouteContext& context, const Call& call, const 
 }  // namespace
 
 void add_served_routes(Router& router, const RouteContextPtr& context) {
-    router.add({"GET",
-                "/v1/services/{organisation}/assets",
-                {"asset", "cursor", "limit"},
-                member_list(router, context, [context](const Call& call, const Viewer& viewer) {
-                    return list_served(*context, call, viewer);
-                })});
+    router.add(api::kListServedAssets,
+               member_list(router, context, [context](const Call& call, const Viewer& viewer) {
+                   return list_served(*context, call, viewer);
+               }));
 }
 
 }  // namespace sanquan::node

@@ -12,6 +12,8 @@
 #include "ledger/model/policy_keys.h"
 #include "node/gateway/access/record_access.h"
 #include "node/gateway/access/statement_access.h"
+#include "node/gateway/access/stop_access.h"
+#include "node/gateway/routes/route_specs.h"
 #include "node/gateway/routes/routes.h"
 #include "node/gateway/views/assets/stop_view.h"
 #include "node/gateway/views/listing.h"
@@ -172,13 +174,9 @@ void add_statement_routes(Router& router, const RouteContextPtr& context) {
             return read(*context, call, viewer);
         };
     };
-    router.add({"GET",
-                "/v1/statements",
-                {"subject", "form", "by", "status", "cursor", "limit"},
-                public_list(router, context, with_context(list_statements))});
-    router.add("GET", "/v1/statements/{id}", {},
-               public_read(context, with_context(show_one_statement)));
-    router.add("GET", "/v1/stops", {"subject"}, public_read(context, with_context(list_stops)));
+    router.add(api::kListStatements, public_list(router, context, with_context(list_statements)));
+    router.add(api::kGetSignedStatement, public_read(context, with_context(show_one_statement)));
+    router.add(api::kListStops, public_read(context, with_context(list_stops)));
 }
 
 }  // namespace sanquan::node

@@ -24,6 +24,7 @@
 #include "node/gateway/access/asset_access.h"
 #include "node/gateway/access/own_candidates.h"
 #include "node/gateway/access/present_time.h"
+#include "node/gateway/routes/route_specs.h"
 #include "node/gateway/views/assets/series_view.h"
 #include "node/gateway/views/assets/steps_view.h"
 #include "node/gateway/views/listing.h"
@@ -426,28 +427,21 @@ Result<Answer> list_cases(const RouteContext& context, const OfficeIds& offices,
 
 void add_step_routes(Router& router, const RouteContextPtr& context) {
     const auto offices = std::make_shared<const OfficeIds>(founding_offices(context->ledger));
-    router.add({"GET",
-                "/v1/assets/{code}/steps",
-                {"seller", "provider", "price", "term_ms", "purpose", "exchange", "way", "calls"},
-                public_list(router, context,
-                            [context, offices](const Call& call, const MaybeViewer& viewer) {
-                                return show_steps(*context, *offices, call, viewer);
-                            })});
+    router.add(api::kGetSteps,
+               public_list(router, context,
+                           [context, offices](const Call& call, const MaybeViewer& viewer) {
+                               return show_steps(*context, *offices, call, viewer);
+                           }));
     router.add(
-        {"GET",
-         "/v1/products/preview",
-         {"from", "sector", "level", "source", "provider", "price", "term_ms", "purpose",
-          "exchange"},
-         member_list(router, context, [context, offices](const Call& call, const Viewer& viewer) {
-             return show_product_preview(*context, *offices, call, viewer);
-         })});
+        api::kPreviewProduct,
+        member_list(router, context, [context, offices](const Call& call, const Viewer& viewer) {
+            return show_product_preview(*context, *offices, call, viewer);
+        }));
     router.add(
-        {"GET",
-         "/v1/steps",
-         {"part", "asset", "listing", "renewals", "cursor", "limit"},
-         member_list(router, context, [context, offices](const Call& call, const Viewer& viewer) {
-             return list_cases(*context, *offices, call, viewer);
-         })});
+        api::kListCases,
+        member_list(router, context, [context, offices](const Call& call, const Viewer& viewer) {
+            return list_cases(*context, *offices, call, viewer);
+        }));
 }
 
 }  // namespace sanquan::node

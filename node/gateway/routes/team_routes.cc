@@ -7,6 +7,7 @@
 #include "contracts/parties/delivery_keys.h"
 #include "ledger/model/organisation_id.h"
 #include "ledger/model/team_keys.h"
+#include "node/gateway/routes/route_specs.h"
 #include "node/gateway/routes/routes.h"
 #include "node/gateway/views/commitment_view.h"
 #include "node/gateway/views/team_view.h"
@@ -75,20 +76,18 @@ Result<Answer> show_team(const StateSnapshot& state, const Call& call, const Vie
 }  // namespace
 
 void add_team_routes(Router& router, const RouteContextPtr& context) {
-    router.add("GET", "/v1/keys/{key_id}", {},
+    router.add(api::kGetKey,
                public_read(context, [context](const Call& call, const MaybeViewer& /*viewer*/) {
                    return show_signing_key(context->ledger.state(), call);
                }));
-    router.add("GET", "/v1/organisations/{id}/team", {},
+    router.add(api::kGetTeam,
                member_read(context, [context](const Call& call, const Viewer& viewer) {
                    return show_team(context->ledger.state(), call, viewer);
                }));
-    router.add({"GET",
-                "/v1/organisations/{id}/commitments",
-                {"key"},
-                member_list(router, context, [context](const Call& call, const Viewer& viewer) {
-                    return show_commitments(context->ledger, call, viewer);
-                })});
+    router.add(api::kGetCommitments,
+               member_list(router, context, [context](const Call& call, const Viewer& viewer) {
+                   return show_commitments(context->ledger, call, viewer);
+               }));
 }
 
 }  // namespace sanquan::node

@@ -17,6 +17,7 @@
 #include "ledger/model/state_keys.h"
 #include "node/gateway/access/present_time.h"
 #include "node/gateway/access/record_access.h"
+#include "node/gateway/routes/route_specs.h"
 #include "node/gateway/routes/routes.h"
 #include "node/gateway/views/listing.h"
 #include "node/reports/tenders.h"
@@ -140,8 +141,7 @@ void add_tender_routes(Router& router, const RouteContextPtr& context) {
     const auto list = [context](const Call& call, const MaybeViewer& viewer) {
         return list_tenders(context->ledger, call, viewer);
     };
-    router.add(
-        {"GET", "/v1/tenders", {"id", "cursor", "limit"}, public_list(router, context, list)});
+    router.add(api::kListTenders, public_list(router, context, list));
 }
 
 }  // namespace sanquan::node

@@ -11,6 +11,7 @@
 #include "node/base/log.h"
 #include "node/gateway/http/problem.h"
 #include "node/gateway/routes/bundle.h"
+#include "node/gateway/routes/route_specs.h"
 #include "node/gateway/routes/routes.h"
 #include "node/gateway/routes/submit_answers.h"
 #include "node/gateway/views/history_entry.h"
@@ -160,20 +161,15 @@ Result<Answer> look_up(const RouteContext& context, const Call& call, const Mayb
 }  // namespace
 
 void add_transaction_routes(Router& router, const RouteContextPtr& context) {
-    router.add(
-        {"POST",
-         "/v1/transactions",
-         {"wait", "timeout_ms"},
-         [context](Call call, const Reply& reply) { submit(context, std::move(call), reply); }});
-    router.add({"POST",
-                "/v1/transactions:bundle",
-                {"wait", "timeout_ms"},
-                [context](const Call& call, const Reply& reply) {
-                    if (const Status begun = submit_bundle(context, call, reply); !begun) {
-                        reply(refusal_answer(call.language, begun.error(), std::nullopt));
-                    }
-                }});
-    router.add("GET", "/v1/transactions/{id}", {"proof"},
+    router.add(api::kSubmitTransaction, [context](Call call, const Reply& reply) {
+        submit(context, std::move(call), reply);
+    });
+    router.add(api::kSubmitBundle, [context](const Call& call, const Reply& reply) {
+        if (const Status begun = submit_bundle(context, call, reply); !begun) {
+            reply(refusal_answer(call.language, begun.error(), std::nullopt));
+        }
+    });
+    router.add(api::kGetTransaction,
                public_read(context, [context](const Call& call, const MaybeViewer& viewer) {
                    return look_up(*context, call, viewer);
                }));

@@ -18,6 +18,7 @@
 #include "ledger/model/state_keys.h"
 #include "ledger/model/transaction.h"
 #include "node/gateway/http/problem.h"
+#include "node/gateway/routes/route_specs.h"
 #include "node/gateway/routes/routes.h"
 #include "node/gateway/views/receipt_json.h"
 
@@ -206,11 +207,11 @@ Result<Answer> dry_run(const RouteContext& context, const Call& call, const View
 }  // namespace
 
 void add_trial_routes(Router& router, const RouteContextPtr& context) {
-    router.add("POST", "/v1/transactions:prepare", {},
+    router.add(api::kPrepareTransaction,
                public_read(context, [context](const Call& call, const MaybeViewer&) {
                    return prepare(*context, call);
                }));
-    router.add("POST", "/v1/transactions:dry-run", {},
+    router.add(api::kDryRunTransaction,
                member_read(context, [context](const Call& call, const Viewer& viewer) {
                    return dry_run(*context, call, viewer);
                }));

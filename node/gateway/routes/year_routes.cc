@@ -16,6 +16,7 @@
 #include "ledger/display/year_paper.h"
 #include "ledger/model/state_keys.h"
 #include "node/gateway/http/problem.h"
+#include "node/gateway/routes/route_specs.h"
 #include "node/reports/figures.h"
 
 namespace sanquan::node {
@@ -163,10 +164,7 @@ void add_year_route(Router& router, const RouteContextPtr& context) {
     const auto show = [context](const Call& call, const Viewer& viewer) {
         return show_year(*context, call, viewer);
     };
-    router.add({"GET",
-                "/v1/reports/year",
-                {"year", "at", "lang"},
-                member_list(router, context, show, Reach::kWholeState)});
+    router.add(api::kGetYearReport, member_list(router, context, show, Reach::kWholeState));
 }
 
 }  // namespace sanquan::node
