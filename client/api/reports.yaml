@@ -1,6 +1,6 @@
 openapi: 3.1.0
 info:
-  title: The rows of the reports that banks and bookkeepers act on
+  title: The rows of the reports that banks, bookkeepers and supervisors act on
   description: Only the cells that the C++ client reads. tests/e2e/report_rows.py holds each row against the tables in its `x-tables`.
   version: "1"
 components:
@@ -122,3 +122,80 @@ components:
             total: {type: string}
             status: {type: string, enum: [valid, void, reversed]}
             sales: {type: array, items: {type: string}}
+    CaseRow:
+      x-row: true
+      x-tables: {case: [cases]}
+      required: [id, time, status]
+      properties:
+        id: {type: string}
+        time: {type: integer}
+        status: {type: string}
+        status_zh: {type: string}
+        sentence: {type: string}
+        sentence_zh: {type: string}
+        sector: {type: string}
+        parties: {type: array, items: {type: string}}
+        rows: {type: array, items: {type: string}}
+    CasePowersRow:
+      x-row: true
+      x-tables: {case: [powers]}
+      required: [close, hand_over]
+      properties:
+        close: {type: string}
+        hand_over: {type: string}
+    CaseStepRow:
+      x-row: true
+      x-tables: {case: [opening, steps]}
+      required: [time, signer]
+      properties:
+        time: {type: integer}
+        signer: {type: string}
+        addressees: {type: array, items: {type: string}}
+        reason: {type: string}
+    CitedRow:
+      x-row: true
+      x-tables: {case: [journal]}
+      required: [id, time, kind]
+      properties:
+        id: {type: string}
+        time: {type: integer}
+        transaction: {type: string}
+        kind: {type: string}
+        code: {type: string}
+        subject: {type: string}
+        asset: {type: string}
+        seller: {type: string}
+        buyer: {type: string}
+        currency: {type: string}
+        amount: {type: string}
+    CitedTradeRow:
+      x-row: true
+      x-tables: {case: [trades]}
+      required: [id]
+      properties:
+        id: {type: string}
+        sector: {type: string}
+    AlertCountRow:
+      x-row: true
+      x-tables: {alert-cases: [counts]}
+      required: [rule, status, alerts]
+      properties:
+        rule: {type: string}
+        rule_zh: {type: string}
+        status: {type: string}
+        alerts: {type: integer}
+    WaitingRow:
+      x-row: true
+      x-tables: {waiting: [waiting]}
+      required: [kind]
+      properties:
+        kind: {type: string}
+        subject: {type: string}
+    PairRow:
+      x-row: true
+      description: A row of the ranking of pairs, read only to suggest a command
+      x-tables: {}
+      required: [buyer]
+      properties:
+        buyer: {type: string}
+        asset: {type: string}

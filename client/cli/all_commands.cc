@@ -16,7 +16,6 @@
 #include "client/cli/proofs/commands.h"
 #include "client/cli/provide/commands.h"
 #include "client/cli/queries/commands.h"
-#include "client/cli/reports/case_command.h"
 #include "client/cli/reports/commands.h"
 #include "client/cli/sell/publish_command.h"
 #include "client/cli/sell/sell_command.h"

@@ -9,6 +9,7 @@ import zipfile
 from audited_network import audited_network
 from guarantees.play import AUDITOR, EX, KA, Play, cny, digest
 from network import expect, wait_for
+from report_rows import check_answer_rows
 
 CYBER = "X-CYBER-SECURITY-AUTHORITY"
 
@@ -37,6 +38,9 @@ def check_referral(play, case, suspect):
     expect_refusal(play, "is a party", "case", "refer", name, "--to", suspect, "--reason", "x", "--as", AUDITOR)
     referred = ask(play, AUDITOR, "case", "refer", name, "--to", CYBER, "--reason", "please look")
     expect("the receiver has a name", CYBER in referred["names"])
+    check_answer_rows("case", referred)
+    check_answer_rows("alert-cases", play.get("/v1/alert-cases?lang=zh", AUDITOR))
+    check_answer_rows("waiting", play.get("/v1/waiting", CYBER))
     ask(play, KA, "attest", "alert-closure", "--set", f"alert={name}", "--set", "reason=not mine")
     expect("it is in the inbox, whatever a stranger signs", inbox() == [name])
     expect("the receiver lists it alone", [one["id"] for one in ask(play, CYBER, "case", "list")["cases"]] == [name])

@@ -5,6 +5,7 @@ An optional cell that the node renames would otherwise read as empty in the C++ 
 
 import json
 import pathlib
+from typing import Any
 
 from journal_cases import Reader
 from network import expect
@@ -28,8 +29,12 @@ def check_table(schema, table):
 
 def check_report_rows(read: Reader, target: str, who: str) -> None:
     """Checks the tables that the schemas name for the last step of the target's path."""
-    report = target.split("?")[0].split("/")[-1]
-    tables = {table["name"]: table for table in json.loads(read.ask(target, who).body)["tables"]}
+    check_answer_rows(target.split("?")[0].split("/")[-1], json.loads(read.ask(target, who).body))
+
+
+def check_answer_rows(report: str, answer: dict[str, Any]) -> None:
+    """Checks the tables that the schemas name for `report`."""
+    tables = {table["name"]: table for table in answer["tables"]}
     wanted = [(schema, name) for schema in ROWS.root["components"]["schemas"].values() for name in schema["x-tables"].get(report, ())]
     expect(f"some schema describes {report}", bool(wanted))
     for schema, name in wanted:

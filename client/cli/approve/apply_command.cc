@@ -6,6 +6,7 @@
 #include <string>
 #include <utility>
 
+#include "client/api/requests.h"
 #include "client/cli/approve/commands.h"
 #include "client/cli/approve/decisions.h"
 #include "client/cli/approve/provision_case.h"
@@ -100,8 +101,7 @@ class Applicant {
 
   private:
     Status load() {
-        const auto answer = api::ProvisionAnswer::read(
-            get_page(ledger_, "/v1/assets/" + flags_.asset + "/provision"));
+        const auto answer = api::get_provision(patient(ledger_), flags_.asset);
         if (!answer && answer.error().code != Code::kNotFound) {
             return tl::unexpected(answer.error());
         }

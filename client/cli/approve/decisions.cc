@@ -230,7 +230,7 @@ std::string decision_text(const Context& context, const Decision& decision) {
         return line('r', decision.transaction.empty() ? context.say("Not sent", "未发送")
                                                       : context.say("Outcome unknown", "结果未知"));
     }
-    const std::string name = member_text(decision.refusal, "code");
+    const std::string name = api::OperationResult(api::Part::unchecked(decision.refusal)).code();
     std::string all = line('r', decision.accepted == 0 ? context.say("Not done", "未执行")
                                                        : context.say("Partly done", "部分执行")) +
                       "  " + visible(name);

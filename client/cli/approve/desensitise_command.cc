@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "client/api/answers.h"
+#include "client/api/requests.h"
 #include "client/cli/approve/commands.h"
 #include "client/cli/operations/send_transaction.h"
 #include "client/cli/shell/dialect_options.h"
@@ -69,9 +70,7 @@ Result<trade::Explanations> explain_remaining(const Context& context, const Dese
 // `sell` salts personal data by itself, and keeps that salt in the seller's list of files.
 Result<std::string> load_input_fingerprint(Context& context, client::LedgerClient& ledger,
                                            const DesensitiseFlags& flags, const Bytes& typed_salt) {
-    SANQUAN_TRY_ASSIGN(
-        const auto found,
-        api::Asset::read(ledger.get("/v1/assets/" + client::percent_encode(flags.asset))));
+    SANQUAN_TRY_ASSIGN(const auto found, api::get_asset(ledger, flags.asset));
     SANQUAN_TRY_ASSIGN(const std::string id, organisation_named(context, flags.sending.as));
     SANQUAN_TRY_ASSIGN(const auto folder, seller::service_folder(context, id));
     SANQUAN_TRY_ASSIGN(const auto served, seller::load_served_files(folder));

@@ -8,10 +8,11 @@
 #include <limits>
 
 #include "client/api/answers.h"
+#include "client/api/reports.h"
+#include "client/api/requests.h"
 #include "client/cli/policy/notation.h"
 #include "client/cli/policy/rows.h"
 #include "client/cli/shell/record_text.h"
-#include "client/support/answer.h"
 #include "client/support/directory.h"
 #include "client/support/pages.h"
 #include "client/support/visible.h"
@@ -25,10 +26,7 @@ namespace {
 
 Status load_ending_role(client::LedgerClient& ledger, wire::GrantRole grant,
                         TermExtension& extension) {
-    SANQUAN_TRY_ASSIGN(
-        const auto page,
-        api::RecordPage::read(
-            get_page(ledger, "/v1/records?key=" + client::percent_encode(extension.subject))));
+    SANQUAN_TRY_ASSIGN(const auto page, api::list_records(patient(ledger), extension.subject));
     wire::RoleRecord role;
     for (const auto& found : page.records()) {
         SANQUAN_TRY(from_json(found.record().json(), role));
@@ -41,8 +39,7 @@ Status load_ending_role(client::LedgerClient& ledger, wire::GrantRole grant,
 
 Status load_ending_statement(client::LedgerClient& ledger, TimeMs now, TermExtension& extension) {
     SANQUAN_TRY_ASSIGN(const auto answer,
-                       api::SignedStatement::read(get_page(
-                           ledger, "/v1/statements/" + client::percent_encode(extension.subject))));
+                       api::get_signed_statement(patient(ledger), extension.subject));
     wire::StatementRecord record;
     SANQUAN_TRY(from_json(answer.statement().json(), record));
     const wire::MakeStatement& before = record.terms();
@@ -99,7 +96,8 @@ Result<std::vector<TermExtension>> load_term_extensions(const Context& context,
                                                         client::LedgerClient& ledger) {
     std::vector<TermExtension> extensions;
     TimeMs now;
-    PageWalk walk{"/v1/waiting?kind=extend&", std::numeric_limits<std::uint32_t>::max()};
+    PageWalk walk{api::GetWaiting().kind("extend").target(),
+                  std::numeric_limits<std::uint32_t>::max()};
     const Status read = walk_whole_pages(
         context, ledger, walk, [&](const boost::json::object& answer) -> Result<std::size_t> {
             SANQUAN_TRY_ASSIGN(const auto page, api::Tables::read(answer));
@@ -108,7 +106,7 @@ Result<std::vector<TermExtension>> load_term_extensions(const Context& context,
             for (const auto& listed : page.tables()) {
                 for (const auto& row : listed.rows()) {
                     if (listed.name() == "waiting") {
-                        extensions.emplace_back().subject = member_text(row.json(), "subject");
+                        extensions.emplace_back().subject = api::WaitingRow(row).subject();
                     }
                 }
             }

@@ -4,6 +4,7 @@
 #include <system_error>
 
 #include "client/api/answers.h"
+#include "client/api/requests.h"
 #include "client/cli/buy/terminal_buyer.h"
 #include "client/inspect/differences.h"
 #include "client/inspect/hidden_names.h"
@@ -25,14 +26,12 @@ class OfficeInspection final : trade::FetchListener {
 
     Status run(const std::string& what) {
         SANQUAN_TRY_ASSIGN(code_, trade::find_asset_of(office_, what));
-        const std::string target = "/v1/assets/" + client::percent_encode(code_);
-        SANQUAN_TRY_ASSIGN(const auto asset, api::Asset::read(office_.ledger.get(target)));
+        SANQUAN_TRY_ASSIGN(const auto asset, api::get_asset(office_.ledger, code_));
         is_personal_ = asset.asset().source_class() == api::SourceClass::kPersonalData;
         Bytes file;
         if (flags_.edition != 0) {
             SANQUAN_TRY_ASSIGN(const auto answer,
-                               api::EditionAnswer::read(office_.ledger.get(
-                                   target + "/editions/" + std::to_string(flags_.edition))));
+                               api::get_edition(office_.ledger, code_, flags_.edition));
             SANQUAN_TRY_ASSIGN(file, from_hex(answer.edition().content()));
         }
         const std::string request = asset.review().file_text();

@@ -6,6 +6,7 @@
 #include <system_error>
 
 #include "client/api/answers.h"
+#include "client/api/requests.h"
 #include "client/cli/approve/application.h"
 #include "client/cli/approve/commands.h"
 #include "client/cli/queries/standing.h"
@@ -115,8 +116,7 @@ Result<std::string> usual_region(Context& context, client::LedgerClient& ledger,
             return code;
         }
     }
-    SANQUAN_TRY_ASSIGN(const auto page,
-                       api::RecordPage::read(ledger.get("/v1/records?key=governance")));
+    SANQUAN_TRY_ASSIGN(const auto page, api::list_records(ledger, "governance"));
     SANQUAN_TRY_ASSIGN(const auto governance,
                        api::GovernanceRecord::read(page.records().front().record().json()));
     return region_of(context, governance.informatisation_authority());

@@ -5,6 +5,7 @@
 #include <set>
 
 #include "client/api/answers.h"
+#include "client/api/requests.h"
 #include "client/lib/host_port.h"
 #include "client/support/directory.h"
 #include "client/support/progress.h"
@@ -27,8 +28,7 @@ class ServiceProbes {
     void probe(const wire::ListingRecord& listing, ListingChecks& checks) {
         const std::string& seller = listing.seller();
         if (!services_.contains(seller)) {
-            services_[seller] = api::ServiceAnswer::read(
-                ledger_.get("/v1/services/" + client::percent_encode(seller)));
+            services_[seller] = api::get_service(ledger_, seller);
         }
         const auto& published = services_[seller];
         if (!published) {
@@ -50,8 +50,7 @@ class ServiceProbes {
     // A service finds the edition of a series, and the description of an API, by itself.
     std::string ready_target(const wire::CreateListing& terms) {
         const std::string asset = client::percent_encode(terms.asset());
-        const auto found =
-            api::Asset::read(ledger_.get("/v1/assets/" + asset)).value_or(api::Asset());
+        const auto found = api::get_asset(ledger_, terms.asset()).value_or(api::Asset());
         const bool is_one_file = !terms.has_calls() && !found.dataset().dataset().real_time();
         return "/readyz?asset=" + asset +
                "&content=" + (is_one_file ? client::percent_encode(found.asset().content()) : "");

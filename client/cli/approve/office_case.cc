@@ -8,6 +8,7 @@
 #include <utility>
 
 #include "client/api/answers.h"
+#include "client/api/requests.h"
 #include "client/support/answer.h"
 #include "client/support/pages.h"
 #include "client/support/shell_word.h"
@@ -27,7 +28,6 @@ constexpr std::size_t kMarkDigits = 24;
 constexpr std::size_t kListingIdLength = 26;
 // Up to so many named cases, asking for each is cheaper than reading the queue.
 constexpr std::size_t kSingleLookUpsMax = 100;
-constexpr const char* kQueueTarget = "/v1/steps?part=office&";
 
 bool is_listing_id(const std::string& text) {
     return text.size() == kListingIdLength && text.starts_with("L-") && from_hex(text.substr(2));
@@ -150,16 +150,14 @@ Result<std::vector<OfficeCase>> cases_of_entry(const api::AssetSteps& entry) {
 }
 
 // Hands over cases until `take` answers false, or the list ends.
-Status walk_cases(const Context& context, client::LedgerClient& ledger, const std::string& target,
+Status walk_cases(const Context& context, client::LedgerClient& ledger, api::ListCases request,
                   const std::function<bool(OfficeCase)>& take) {
     Progress progress(context, context.say("reading the cases", "正在读取待办事项"));
     std::size_t count = 0;
-    std::string first = target + "renewals=true&limit=500";
-    auto page = get_page(ledger, first);
+    auto page = request.part("office").renewals(true).limit(500).get_json(patient(ledger));
     // Older nodes refuse the parameter.
     if (!page && page.error().code == Code::kBadRequest) {
-        first = target + "limit=500";
-        page = get_page(ledger, first);
+        page = request.renewals(false).get_json(patient(ledger));
     }
     while (true) {
         SANQUAN_TRY_ASSIGN(const auto answer, api::CasePage::read(page));
@@ -174,7 +172,7 @@ Status walk_cases(const Context& context, client::LedgerClient& ledger, const st
         if (cursor.empty()) {
             return {};
         }
-        page = get_page(ledger, first + "&cursor=" + client::percent_encode(cursor));
+        page = request.cursor(cursor).get_json(patient(ledger));
         progress.update(std::to_string(count));
     }
 }
@@ -233,7 +231,8 @@ std::string subject_of_name(const std::string& typed) {
 Result<std::vector<OfficeCase>> load_application_cases(const Context& context,
                                                        client::LedgerClient& ledger) {
     std::vector<OfficeCase> cases;
-    PageWalk walk{"/v1/applications?side=provider&", std::numeric_limits<std::uint32_t>::max()};
+    PageWalk walk{api::ListDataApplications().side("provider").target(),
+                  std::numeric_limits<std::uint32_t>::max()};
     const Status read =
         walk_pages(context, ledger, walk, &api::DataApplicationPage::applications,
                    [&](const api::DataApplication& application) {
@@ -273,7 +272,7 @@ Result<OfficeQueue> load_office_queue(const Context& context, client::LedgerClie
     };
     SANQUAN_TRY_ASSIGN(const auto applications, load_application_cases(context, ledger));
     if (std::ranges::all_of(applications, take)) {
-        SANQUAN_TRY(walk_cases(context, ledger, kQueueTarget, take));
+        SANQUAN_TRY(walk_cases(context, ledger, api::ListCases(), take));
     }
     return queue;
 }
@@ -315,15 +314,15 @@ Result<OfficeQueue> load_named_cases(const Context& context, client::LedgerClien
         std::erase_if(missing, may_name_extension);
     }
     if (missing.size() > kSingleLookUpsMax) {
-        SANQUAN_TRY(walk_cases(context, ledger, kQueueTarget, take));
+        SANQUAN_TRY(walk_cases(context, ledger, api::ListCases(), take));
         return queue;
     }
     for (const std::string& subject : subjects) {
-        const std::string filter =
-            (is_listing_id(subject) ? "listing=" : "asset=") + subject.substr(0, subject.find('/'));
-        const Status found = missing.contains(subject)
-                                 ? walk_cases(context, ledger, kQueueTarget + filter + '&', take)
-                                 : Status();
+        api::ListCases request;
+        request.require(is_listing_id(subject) ? "listing" : "asset",
+                        subject.substr(0, subject.find('/')));
+        const Status found =
+            missing.contains(subject) ? walk_cases(context, ledger, request, take) : Status();
         if (!found && found.error().code != Code::kNotFound) {
             return tl::unexpected(found.error());
         }

@@ -7,10 +7,10 @@
 #include <map>
 #include <utility>
 
+#include "client/api/requests.h"
 #include "client/cli/approve/case_session.h"
 #include "client/cli/approve/commands.h"
 #include "client/cli/processes/practice.h"
-#include "client/support/answer.h"
 #include "client/support/directory.h"
 #include "client/support/patience.h"
 #include "client/support/reader.h"
@@ -108,9 +108,9 @@ Status run_practice_offices(Context& context) {
         "练习网络的各部门不作审查，一律批准。如需手动审批：sanquan practice --offices manual"));
     for (const Poll poll(Poll::kForever, kOfficesPause); is_practice_folder(context.profile_dir);
          poll.again()) {
-        const auto status = watched.get("/v1/status");
+        const auto status = api::get_status(watched);
         for (PracticeOffice& office : offices) {
-            office.attend(status ? member_number(*status, "height") : 0);
+            office.attend(status ? status->height() : 0);
         }
     }
     return {};

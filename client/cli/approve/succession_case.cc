@@ -2,6 +2,7 @@
 #include <algorithm>
 #include <string>
 
+#include "client/api/requests.h"
 #include "client/cli/approve/answers.h"
 #include "client/cli/approve/case_session.h"
 #include "client/cli/provide/commands.h"
@@ -12,9 +13,12 @@ namespace {
 // An older node knows no such way, and so has no such task.
 bool has_successor(client::LedgerClient& ledger, const std::string& platform) {
     for (std::string cursor;;) {
-        const auto page =
-            api::ProvisionPage::read(ledger.get("/v1/provisions?way=entrusted&limit=100" + cursor))
-                .value_or(api::ProvisionPage());
+        const auto page = api::ListProvisions()
+                              .way("entrusted")
+                              .limit(100)
+                              .cursor(cursor)
+                              .get(ledger)
+                              .value_or(api::ProvisionPage());
         const bool is_found =
             std::ranges::any_of(page.provisions(), [&](const api::Provision& one) {
                 return one.has_renewal() &&
@@ -24,7 +28,7 @@ bool has_successor(client::LedgerClient& ledger, const std::string& platform) {
         if (is_found || page.next_cursor().empty()) {
             return is_found;
         }
-        cursor = "&cursor=" + client::percent_encode(page.next_cursor());
+        cursor = page.next_cursor();
     }
 }
 

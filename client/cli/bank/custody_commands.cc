@@ -3,6 +3,8 @@
 #include <array>
 #include <memory>
 
+#include "client/api/request.h"
+#include "client/api/requests.h"
 #include "client/bank/values.h"
 #include "client/books/report_tables.h"
 #include "client/cli/bank/account_papers.h"
@@ -28,7 +30,7 @@ struct CustodyFlags : BankFlags {
 
 struct BankList {
     const char* command;
-    const char* report;
+    const char* path;
     const char* table;
     const char* english;
     const char* chinese;
@@ -36,21 +38,25 @@ struct BankList {
 };
 
 constexpr auto kBankLists = std::to_array<BankList>({
-    {"withdrawals", "custody", "payouts", "List payouts and their states", "列出出金及其状态",
-     "sanquan bank withdrawals --as platform-company"},
-    {"corrections", "custody", "corrections", "List corrected credits", "列出入账更正",
-     "sanquan bank corrections --as platform-company"},
-    {"amendments", "reconciliation", "amendments", "Regulator: list what the bank has amended",
-     "监管方：查看银行的调账记录", "sanquan bank amendments --as regulator"},
-    {"days", "reconciliation", "days", "Regulator: list the signed and the missing days",
-     "监管方：查看每日对账结果及缺漏", "sanquan bank days --as regulator"},
+    {"withdrawals", api::GetCustodyReport::kPath, "payouts", "List payouts and their states",
+     "列出出金及其状态", "sanquan bank withdrawals --as platform-company"},
+    {"corrections", api::GetCustodyReport::kPath, "corrections", "List corrected credits",
+     "列出入账更正", "sanquan bank corrections --as platform-company"},
+    {"amendments", api::GetReconciliationReport::kPath, "amendments",
+     "Regulator: list what the bank has amended", "监管方：查看银行的调账记录",
+     "sanquan bank amendments --as regulator"},
+    {"days", api::GetReconciliationReport::kPath, "days",
+     "Regulator: list the signed and the missing days", "监管方：查看每日对账结果及缺漏",
+     "sanquan bank days --as regulator"},
 });
 
-Result<api::Tables> load_bank_report(const bank::Clerk& clerk, const char* name,
+Result<api::Tables> load_bank_report(const bank::Clerk& clerk, const char* path,
                                      const std::string& currency, std::uint32_t top) {
-    return api::Tables::read(clerk.ask(
-        fmt::format("/v1/reports/{}?top={}&lang={}{}{}", name, top, clerk.session.say("en", "zh"),
-                    currency.empty() ? "" : "&currency=", client::percent_encode(currency))));
+    api::Request request(path);
+    request.set("top", std::to_string(top));
+    request.set("lang", clerk.session.say("en", "zh"));
+    request.set("currency", currency);
+    return api::Tables::read(clerk.ask(request.target()));
 }
 
 std::string bank_table_text(const Context& context, const api::Tables& answer, const char* table) {
@@ -62,7 +68,7 @@ std::string bank_table_text(const Context& context, const api::Tables& answer, c
 Status run_bank_list(Context& context, const CustodyFlags& flags, const BankList& list) {
     SANQUAN_TRY_ASSIGN(const auto clerk, open_clerk(context, flags));
     SANQUAN_TRY_ASSIGN(const auto answer,
-                       load_bank_report(clerk, list.report, flags.currency, flags.top));
+                       load_bank_report(clerk, list.path, flags.currency, flags.top));
     // The table of amendments exists only once there is one.
     const auto found = books::table_rows(answer, list.table);
     if (!found && std::string_view(list.table) == "amendments") {
@@ -160,7 +166,7 @@ Status run_bank_reconcile(Context& context, const CustodyFlags& flags) {
     }
     SANQUAN_TRY_ASSIGN(
         const auto answer,
-        load_bank_report(clerk, "reconciliation",
+        load_bank_report(clerk, api::GetReconciliationReport::kPath,
                          flags.dry_run ? flags.currency : signing.currency(), flags.top));
     SANQUAN_TRY_ASSIGN(const auto sums,
                        books::read_table<api::ReconciliationRow>(answer, "reconciliation"));

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "client/api/requests.h"
 #include "client/books/report_tables.h"
 #include "client/lib/ledger_client.h"
 
@@ -17,12 +18,9 @@ Result<std::string> OwnCustody::only_currency(const Language& language) const {
 }
 
 Result<OwnCustody> load_own_custody(const bank::Clerk& member) {
-    SANQUAN_TRY_ASSIGN(
-        const auto answer,
-        api::Tables::read(member.ask(
-            "/v1/reports/custody?top=0&party=" + client::percent_encode(member.bank) +
-            (member.currency.empty() ? ""
-                                     : "&currency=" + client::percent_encode(member.currency)))));
+    const std::string target =
+        api::GetCustodyReport().top(0).party(member.bank).currency(member.currency).target();
+    SANQUAN_TRY_ASSIGN(const auto answer, api::Tables::read(member.ask(target)));
     SANQUAN_TRY_ASSIGN(const auto accounts, books::read_table<api::PayInRow>(answer, "accounts"));
     SANQUAN_TRY_ASSIGN(const auto members, books::read_table<api::CustomerRow>(answer, "members"));
     OwnCustody own{accounts, {}, answer.names().of(member.bank)};

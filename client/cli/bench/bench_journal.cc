@@ -6,8 +6,9 @@
 #include <thread>
 #include <utility>
 
+#include "client/api/request.h"
+#include "client/api/requests.h"
 #include "client/cli/queries/node_status.h"
-#include "client/support/answer.h"
 #include "client/support/patience.h"
 #include "client/support/signing_keys.h"
 
@@ -30,9 +31,8 @@ Result<std::uint64_t> newest_height(const std::vector<client::NodeAddress>& node
     return newest;
 }
 
-std::string journal_target(std::uint64_t first, std::uint64_t last, int rows) {
-    return "/v1/journal?from=" + std::to_string(first) + "&to=" + std::to_string(last) +
-           "&limit=" + std::to_string(rows);
+std::string journal_target(std::uint64_t first, std::uint64_t last, std::uint64_t rows) {
+    return api::GetJournal().from(first).to(last).limit(rows).target();
 }
 
 // A node whose index is behind, or whose reader has used up its budget, answers that the reader should ask again.
@@ -49,15 +49,13 @@ Result<boost::json::object> get_patiently(client::LedgerClient& ledger, const st
 Result<std::uint64_t> count_rows(client::LedgerClient& ledger, const std::string& query) {
     std::uint64_t count = 0;
     for (std::string target = query; !target.empty();) {
-        SANQUAN_TRY_ASSIGN(const boost::json::value page, get_patiently(ledger, target));
-        boost::json::error_code missing;
-        const auto* rows = page.find_pointer("/tables/0/rows", missing);
-        if (rows == nullptr || !rows->is_array()) {
+        SANQUAN_TRY_ASSIGN(const auto page, api::Tables::read(get_patiently(ledger, target)));
+        if (page.tables().empty()) {
             return fail(Code::kBadAnswer, "a page of the journal has no rows");
         }
-        count += rows->get_array().size();
-        const std::string cursor = member_text(page.get_object(), "next_cursor");
-        target = cursor.empty() ? "" : query + "&cursor=" + client::percent_encode(cursor);
+        count += page.tables().front().rows().size();
+        const std::string cursor = page.next_cursor();
+        target = cursor.empty() ? "" : api::with_parameter(query, "cursor", cursor);
     }
     return count;
 }
@@ -122,7 +120,7 @@ Result<std::uint64_t> BenchJournal::end_reading() {
 }
 
 Result<std::uint64_t> BenchJournal::read_after(std::uint64_t height) const {
-    constexpr int kRowsOfPage = 1'000;
+    constexpr std::uint64_t kRowsOfPage = 1'000;
     auto ledger = client_of(nodes_.back());
     std::uint64_t count = 0;
     for (bool is_last = false; !is_last;) {

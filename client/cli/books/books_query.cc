@@ -3,6 +3,7 @@
 #include <chrono>
 #include <utility>
 
+#include "client/api/request.h"
 #include "client/books/invoice_values.h"
 #include "client/support/aliases.h"
 #include "client/support/patience.h"
@@ -15,19 +16,17 @@ namespace {
 constexpr int kBooksPagesMax = 60;
 constexpr auto kBooksStalledMax = std::chrono::seconds(60);
 
-Result<std::string> books_target(Context& context, const char* route, const BooksQuery& query) {
+Status set_books_parameters(Context& context, const BooksQuery& query, api::Request& request) {
     SANQUAN_TRY_ASSIGN(const std::string month, month_named(context, query.month));
-    std::string target =
-        fmt::format("/v1/books/{}?month={}&lang={}", route, month, context.say("en", "zh"));
+    request.set("month", month);
+    request.set("lang", context.say("en", "zh"));
     if (query.months > 0) {
-        target += "&months=" + std::to_string(query.months);
+        request.set("months", std::to_string(query.months));
     }
-    if (!query.part.empty()) {
-        target += "&part=" + client::percent_encode(query.part);
-    }
+    request.set("part", query.part);
     if (!query.party.empty()) {
         SANQUAN_TRY_ASSIGN(const std::string party, organisation_named(context, query.party));
-        target += "&party=" + client::percent_encode(party);
+        request.set("party", party);
     }
     if (!query.vat.empty()) {
         SANQUAN_TRY_ASSIGN(const auto vat, trade::parse_vat(context, query.vat));
@@ -41,9 +40,9 @@ Result<std::string> books_target(Context& context, const char* route, const Book
         if (vat.not_included()) {
             return fail(Code::kBadVat, "--vat " + query.vat);
         }
-        target += "&vat=" + std::to_string(vat.rate_basis_points());
+        request.set("vat", std::to_string(vat.rate_basis_points()));
     }
-    return target;
+    return {};
 }
 
 }  // namespace
@@ -75,22 +74,16 @@ Result<std::string> month_named(Context& context, const std::string& typed) {
     return month;
 }
 
-Result<api::Tables> load_books(Context& context, client::LedgerClient& ledger, const char* route,
+Result<api::Tables> load_books(Context& context, client::LedgerClient& ledger, api::Request request,
                                const BooksQuery& query) {
-    SANQUAN_TRY_ASSIGN(const std::string plain, books_target(context, route, query));
-    std::string target = plain + "&as_issued=true";
+    SANQUAN_TRY(set_books_parameters(context, query, request));
     Progress progress(context, context.say("reading the books", "正在读取账目"));
     std::vector<api::Tables> pages;
-    std::string asked = target;
     while (std::ssize(pages) < kBooksPagesMax) {
-        auto loaded =
-            ask_patiently([&] { return ledger.get(asked); }, Patience(progress, kBooksStalledMax));
-        // An older node does not know the parameter.
-        if (!loaded && loaded.error().code == Code::kBadRequest && pages.empty() &&
-            target != plain) {
-            asked = target = plain;
-            continue;
-        }
+        auto loaded = request.get_json([&](const std::string& target) {
+            return ask_patiently([&] { return ledger.get(target); },
+                                 Patience(progress, kBooksStalledMax));
+        });
         if (!loaded && loaded.error().code == Code::kNoSuchResource) {
             return fail(
                 Code::kUnsupported,
@@ -108,7 +101,7 @@ Result<api::Tables> load_books(Context& context, client::LedgerClient& ledger, c
         if (cursor.empty()) {
             return books::join_pages(pages);
         }
-        asked = target + "&cursor=" + client::percent_encode(cursor);
+        request.set("cursor", cursor);
         progress.update(context.say("page {0}", "第 {0} 页", pages.size()));
     }
     return fail(Code::kTooLong,

@@ -4,6 +4,8 @@
 #include <cstdint>
 #include <string>
 
+#include "client/api/request.h"
+#include "client/api/requests.h"
 #include "client/books/report_tables.h"
 #include "client/cli/shell/command.h"
 #include "client/lib/ledger_client.h"
@@ -29,8 +31,8 @@ void add_books_options(Subcommand& command, BooksQuery& query);
 // "2026-12" for a typed month, for "last", and for the running month if nothing is typed. kBadRequest.
 Result<std::string> month_named(Context& context, const std::string& typed);
 
-// All pages of /v1/books/`route`, as one answer.
-Result<api::Tables> load_books(Context& context, client::LedgerClient& ledger, const char* route,
+// All pages of one of the books, such as api::GetBooksMonth(), as one answer.
+Result<api::Tables> load_books(Context& context, client::LedgerClient& ledger, api::Request request,
                                const BooksQuery& query);
 
 }  // namespace sanquan::cli

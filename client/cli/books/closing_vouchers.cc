@@ -4,6 +4,7 @@
 #include <chrono>
 #include <utility>
 
+#include "client/api/requests.h"
 #include "client/support/patience.h"
 #include "client/support/visible.h"
 #include "client/support/wait_notice.h"
@@ -40,9 +41,7 @@ Result<Enclosure> load_closing_voucher(const Context& context, client::LedgerCli
     const std::string closing = row.closing();
     const auto load_at = [&](std::uint64_t at) -> Result<Enclosure> {
         SANQUAN_TRY_ASSIGN(Enclosure found,
-                           load_enclosure(context, ledger,
-                                          fmt::format("/v1/proofs/state?key={}&at={}",
-                                                      client::percent_encode(key), at)));
+                           load_enclosure(context, ledger, api::ProveState(key).at(at).target()));
         if (found.fact.key != key || found.fact.at.value != at ||
             !proves_closing(found.fact, closing)) {
             return fail(Code::kProofInvalid,
@@ -54,9 +53,8 @@ Result<Enclosure> load_closing_voucher(const Context& context, client::LedgerCli
     };
     const Wait wait("waiting for the voucher of the closing balance", "正在等待期末余额的凭证");
     for (const Poll poll(kClosingSealPatience);;) {
-        SANQUAN_TRY_ASSIGN(
-            const auto status,
-            api::NodeStatus::read(ask_patiently([&] { return ledger.get("/v1/status"); })));
+        SANQUAN_TRY_ASSIGN(const auto status,
+                           ask_patiently([&] { return api::get_status(ledger); }));
         const bool is_sealed = status.height() > last;
         auto found = load_at(is_sealed ? last : last - 1);
         const Code code = found ? Code::kOk : found.error().code;
@@ -95,7 +93,7 @@ Result<ClosingVouchers> load_closing_vouchers(Context& context, client::LedgerCl
         const Height at = made.enclosures.back().fact.at;
         SANQUAN_TRY_ASSIGN(
             Enclosure block,
-            load_enclosure(context, ledger, fmt::format("/v1/proofs/checkpoint?at={}", at.value)));
+            load_enclosure(context, ledger, api::ProveCheckpoint().at(at.value).target()));
         if (block.fact.kind != FactKind::kCheckpoint || block.fact.height != at) {
             return fail(Code::kProofInvalid, "the node's voucher is of another block");
         }

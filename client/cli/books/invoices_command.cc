@@ -3,6 +3,7 @@
 #include <filesystem>
 #include <memory>
 
+#include "client/api/requests.h"
 #include "client/books/invoice_file.h"
 #include "client/books/workbook_writer.h"
 #include "client/cli/books/books_query.h"
@@ -122,7 +123,8 @@ Status list_invoices(Context& context, InvoicesFlags flags) {
     }
     SANQUAN_TRY_ASSIGN(auto ledger, open_ledger(context, query.as));
     SANQUAN_TRY_ASSIGN(query.month, month_named(context, query.month));
-    SANQUAN_TRY_ASSIGN(const auto answer, load_books(context, ledger, "invoices", query));
+    SANQUAN_TRY_ASSIGN(const auto answer,
+                       load_books(context, ledger, api::GetBooksInvoices(), query));
     SANQUAN_TRY_ASSIGN(const auto to_issue,
                        books::read_table<api::InvoiceSumRow>(answer, "to_issue"));
     std::string text = context.json ? "" : invoices_screen(context, answer, flags);

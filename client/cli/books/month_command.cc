@@ -2,6 +2,7 @@
 #include <filesystem>
 #include <memory>
 
+#include "client/api/requests.h"
 #include "client/cli/books/books_query.h"
 #include "client/cli/books/closing_vouchers.h"
 #include "client/cli/books/commands.h"
@@ -27,7 +28,7 @@ Status save_month(Context& context, MonthFlags flags) {
     SANQUAN_TRY_ASSIGN(query.month, month_named(context, query.month));
     SANQUAN_TRY_ASSIGN(const std::string party,
                        organisation_named(context, query.party.empty() ? query.as : query.party));
-    SANQUAN_TRY_ASSIGN(const auto answer, load_books(context, ledger, "month", query));
+    SANQUAN_TRY_ASSIGN(const auto answer, load_books(context, ledger, api::GetBooksMonth(), query));
     if (answer.height() == 0) {
         return fail(Code::kBadRequest,
                     context.say("the ledger has no block up to {0}; name a later month",

@@ -7,6 +7,7 @@
 #include <span>
 #include <utility>
 
+#include "client/api/requests.h"
 #include "client/books/invoice_file.h"
 #include "client/books/invoice_values.h"
 #include "client/cli/books/books_query.h"
@@ -109,7 +110,7 @@ Result<api::Tables> load_invoiced_months(Context& context, const RecordingFlags&
     std::vector<api::Tables> parts;
     for (const std::string& month : months) {
         SANQUAN_TRY_ASSIGN(parts.emplace_back(),
-                           load_books(context, ledger, "invoices",
+                           load_books(context, ledger, api::GetBooksInvoices(),
                                       {.as = flags.as, .month = month, .part = flags.part}));
     }
     return books::join_pages(parts);

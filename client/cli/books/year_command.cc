@@ -4,6 +4,7 @@
 #include <map>
 #include <memory>
 
+#include "client/api/requests.h"
 #include "client/books/report_tables.h"
 #include "client/cli/books/commands.h"
 #include "client/cli/books/month_page.h"
@@ -83,12 +84,13 @@ void add_year_sheets(const Context& context, const api::Tables& answer, YearRepo
 Result<std::string> year_issuer(Context& context, client::LedgerClient& ledger,
                                 const std::string& as) {
     SANQUAN_TRY_ASSIGN(const std::string id, organisation_named(context, as));
-    SANQUAN_TRY_ASSIGN(const auto found,
-                       api::Organisation::read(
-                           get_page(ledger, "/v1/organisations/" + client::percent_encode(id))));
+    SANQUAN_TRY_ASSIGN(const auto found, api::get_organisation(patient(ledger), id));
     const auto name = found.organisation().name();
     return (context.chinese && !name.zh().empty()) || name.en().empty() ? name.zh() : name.en();
 }
+
+// The name that `sanquan report` has for the report at `path`.
+std::string year_part_name(const std::string& path) { return path.substr(path.rfind('/') + 1); }
 
 // Returns the market's report, whose height all the others share.
 Result<api::Tables> load_year(Context& context, const YearFlags& flags, YearReport& page) {
@@ -96,11 +98,12 @@ Result<api::Tables> load_year(Context& context, const YearFlags& flags, YearRepo
     std::string end = flags.year + "-12-31";
     Progress progress(context, context.say("making the year's report", "正在生成年度报告"));
     int parts = 0;
-    const auto load = [&](const std::string& report,
+    const auto load = [&](const std::string& path,
                           std::map<std::string, std::string> typed) -> Result<api::Tables> {
-        progress.update(context.say("part {0}, {1}", "第 {0} 部分（{1}）", ++parts, report));
+        progress.update(
+            context.say("part {0}, {1}", "第 {0} 部分（{1}）", ++parts, year_part_name(path)));
         TableQuery query;
-        query.path = "/v1/reports/" + report;
+        query.path = path;
         query.typed = std::move(typed);
         query.typed.insert({{"from", flags.year + "-01-01"}, {"to", end}});
         if (!flags.at.empty()) {
@@ -109,7 +112,7 @@ Result<api::Tables> load_year(Context& context, const YearFlags& flags, YearRepo
         SANQUAN_TRY_ASSIGN(const auto pages, load_table_pages(context, ledger, query));
         return books::join_pages(pages);
     };
-    SANQUAN_TRY_ASSIGN(auto market, load("market-day", {{"top", "20"}}));
+    SANQUAN_TRY_ASSIGN(auto market, load(api::GetMarketDay::kPath, {{"top", "20"}}));
     if (market.from_height() > market.height()) {
         return fail(Code::kBadRequest,
                     context.say("the ledger has no block in {0}; name another year",
@@ -124,17 +127,21 @@ Result<api::Tables> load_year(Context& context, const YearFlags& flags, YearRepo
     for (const auto& total : market.tables().front().rows()) {
         SANQUAN_TRY_ASSIGN(const auto money, api::Money::read(total.json()));
         if (const std::string currency = money.currency(); !currency.empty()) {
-            SANQUAN_TRY_ASSIGN(trends.emplace_back(),
-                               load("market-trend", {{"currency", currency}, {"step", "month"}}));
+            SANQUAN_TRY_ASSIGN(
+                trends.emplace_back(),
+                load(api::GetMarketTrend::kPath, {{"currency", currency}, {"step", "month"}}));
         }
     }
     add_year_sheets(context, books::join_pages(trends), page);
     add_year_sheets(context, market, page);
-    for (const char* report : {"targets", "disclosure", "complaints", "catalogue", "platforms",
-                               "plan", "scorecard", "money", "alerts"}) {
-        auto loaded = load(report, {});
+    for (const char* path :
+         {api::GetTargetsReport::kPath, api::GetDisclosureReport::kPath,
+          api::GetComplaintsReport::kPath, api::GetCatalogueReport::kPath,
+          api::GetPlatformsReport::kPath, api::GetPlanReport::kPath, api::GetScorecard::kPath,
+          api::GetMoneyReport::kPath, api::GetAlertsReport::kPath}) {
+        auto loaded = load(path, {});
         if (!loaded && year_does_without(loaded.error().code)) {
-            page.left_out[report] = loaded.error().code;
+            page.left_out[year_part_name(path)] = loaded.error().code;
         } else {
             SANQUAN_TRY_ASSIGN(const auto answer, std::move(loaded));
             add_year_sheets(context, answer, page);

@@ -4,6 +4,7 @@
 #include <string>
 #include <vector>
 
+#include "client/api/requests.h"
 #include "client/cli/buy/commands.h"
 #include "client/cli/buy/description_text.h"
 #include "client/cli/buy/file_check.h"
@@ -150,8 +151,7 @@ std::string applicant_advice(const Context& context, const FetchFlags& flags,
 
 // Only its parties see an entrusting, so others can learn no more than this.
 bool was_never_offered(trade::Buyer& buyer, const std::string& asset) {
-    const auto page = api::ListingPage::read(
-        buyer.ledger.get("/v1/market/listings?asset=" + client::percent_encode(asset)));
+    const auto page = api::ListListings().asset(asset).get(buyer.ledger);
     return page && page->listings().empty() && page->next_cursor().empty();
 }
 

@@ -6,6 +6,7 @@
 #include <memory>
 #include <vector>
 
+#include "client/api/requests.h"
 #include "client/cli/buy/commands.h"
 #include "client/cli/buy/offer_text.h"
 #include "client/cli/queries/edition_text.h"
@@ -98,22 +99,31 @@ std::vector<std::string> listing_row(const Context& context, const api::Listing&
             beginning_of(value_text(context, "description", about.description().json()))};
 }
 
-Result<std::string> search_filters(Context& context, const MarketSearchFlags& flags) {
+struct MarketFilters {
+    std::string words;
+    std::string sector;
+};
+
+Result<MarketFilters> search_filters(Context& context, const MarketSearchFlags& flags) {
     SANQUAN_TRY_ASSIGN(const std::string sector, context.directory().sector_code(flags.sector));
     std::string words;
     for (const std::string& word : flags.words) {
         words += word + ' ';
     }
-    return (words.empty() ? "" : "q=" + client::percent_encode(words) + '&') +
-           (sector.empty() ? "" : "sector=" + client::percent_encode(sector) + '&');
+    return MarketFilters{words, sector};
 }
 
 // Returns how many datasets it has shown.
 Result<std::size_t> search_provided(Context& context, client::LedgerClient& ledger,
-                                    const MarketSearchFlags& flags, const std::string& filters,
+                                    const MarketSearchFlags& flags, const MarketFilters& filters,
                                     const std::string& way) {
-    PageWalk walk{"/v1/shop?order=relevance&way=" + way + '&' + filters,
-                  flags.all ? SIZE_MAX : flags.limit, flags.cursor};
+    const std::string target = api::ListOffers()
+                                   .order("relevance")
+                                   .way(way)
+                                   .q(filters.words)
+                                   .sector(filters.sector)
+                                   .target();
+    PageWalk walk{target, flags.all ? SIZE_MAX : flags.limit, flags.cursor};
     std::vector<api::Provision> datasets;
     const auto take = [&](const api::Provision& dataset) { datasets.push_back(dataset); };
     {
@@ -149,10 +159,14 @@ Result<std::size_t> search_provided(Context& context, client::LedgerClient& ledg
 }
 
 Status search_listings(Context& context, client::LedgerClient& ledger,
-                       const MarketSearchFlags& flags, const std::string& filters,
+                       const MarketSearchFlags& flags, const MarketFilters& filters,
                        bool has_shown_datasets) {
-    const std::string target =
-        "/v1/market/listings?open=true&" + filters + (flags.words.empty() ? "details=true&" : "");
+    const std::string target = api::ListListings()
+                                   .open(true)
+                                   .q(filters.words)
+                                   .sector(filters.sector)
+                                   .details(flags.words.empty())
+                                   .target();
     PageWalk walk{target, flags.all ? SIZE_MAX : flags.limit, flags.cursor};
     std::vector<std::vector<std::string>> rows{
         {context.say("listing", "挂牌编号"), context.say("title", "名称"),
@@ -205,7 +219,7 @@ Status search_listings(Context& context, client::LedgerClient& ledger,
 
 Status search_market(Context& context, const MarketSearchFlags& flags) {
     SANQUAN_TRY_ASSIGN(auto ledger, open_ledger(context, flags.as));
-    SANQUAN_TRY_ASSIGN(const std::string filters, search_filters(context, flags));
+    SANQUAN_TRY_ASSIGN(const MarketFilters filters, search_filters(context, flags));
     if (!flags.way.empty() && flags.way != "sale") {
         SANQUAN_TRY_ASSIGN(const std::size_t found,
                            search_provided(context, ledger, flags, filters, flags.way));

@@ -5,6 +5,7 @@
 #include <memory>
 #include <vector>
 
+#include "client/api/requests.h"
 #include "client/cli/buy/command_adviser.h"
 #include "client/cli/buy/terminal_buyer.h"
 #include "client/cli/call/call_dialogue.h"
@@ -30,7 +31,7 @@ struct MetersFlags : buy::BuyerFlags {
 Result<std::vector<trade::Meter>> load_meters(Context& context, const std::string& as) {
     SANQUAN_TRY_ASSIGN(auto ledger, open_ledger(context, as));
     std::vector<trade::Meter> meters;
-    PageWalk walk{"/v1/meters?", SIZE_MAX};
+    PageWalk walk{api::ListMeters().target(), SIZE_MAX};
     SANQUAN_TRY(walk_pages(context, ledger, walk, &api::MeterPage::meters,
                            [&](const auto& shown) { meters.push_back({shown}); }));
     return meters;
@@ -40,7 +41,7 @@ Result<std::vector<trade::Meter>> load_meters(Context& context, const std::strin
 Result<std::vector<api::Deposit>> load_deposits(Context& context, const std::string& as) {
     SANQUAN_TRY_ASSIGN(auto ledger, open_ledger(context, as));
     std::vector<api::Deposit> deposits;
-    PageWalk walk{"/v1/deposits?", SIZE_MAX};
+    PageWalk walk{api::ListDeposits().target(), SIZE_MAX};
     const Status walked = walk_pages(context, ledger, walk, &api::DepositPage::deposits,
                                      [&](const auto& shown) { deposits.push_back(shown); });
     SANQUAN_TRY(walked || walked.error().code == Code::kNoSuchResource ? Status() : walked);

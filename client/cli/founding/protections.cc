@@ -1,12 +1,12 @@
 #include "client/cli/founding/protections.h"
 
 #include "client/api/answers.h"
+#include "client/api/requests.h"
 
 namespace sanquan::cli {
 
 Result<bool> is_switched_on(client::LedgerClient& ledger, std::string_view parameter) {
-    const auto answer =
-        api::RecordPage::read(ledger.get(fmt::format("/v1/records?key=parameter/{}", parameter)));
+    const auto answer = api::list_records(ledger, fmt::format("parameter/{}", parameter));
     if (!answer) {
         // A ledger that began under earlier rules has no record until the leading group sets one.
         return answer.error().code == Code::kNotFound ? Result<bool>(false)

@@ -4,6 +4,7 @@
 #include <vector>
 
 #include "client/api/answers.h"
+#include "client/api/requests.h"
 #include "client/cli/founding/holiday_reach.h"
 #include "client/cli/health/doctor.h"
 #include "client/support/pages.h"
@@ -17,7 +18,7 @@ void check_holiday_list(const Chain& chain, const std::vector<NodeState>& states
         return;
     }
     client::LedgerClient ledger(chain, {node->address});
-    const auto answer = api::RuleRows::read(get_page(ledger, "/v1/rules/holiday"));
+    const auto answer = api::list_rule_rows(patient(ledger), "holiday");
     if (!answer && answer.error().code != Code::kNotFound) {
         return;  // a node that fails to answer is another finding
     }

@@ -6,6 +6,7 @@
 #include <tuple>
 
 #include "client/api/answers.h"
+#include "client/api/requests.h"
 #include "client/api/services.h"
 #include "client/cli/health/doctor.h"
 #include "client/lib/ledger_client.h"
@@ -90,8 +91,8 @@ Status add_own_hosts(Context& context, std::set<std::string>& organisations) {
     SANQUAN_TRY_ASSIGN(const auto nodes, context.nodes());
     SANQUAN_TRY_ASSIGN(
         const auto page,
-        api::HostPage::read(
-            client::LedgerClient(chain, nodes).get("/v1/hosts?limit=500", kStockQuestionTimeout)));
+        api::HostPage::read(client::LedgerClient(chain, nodes)
+                                .get(api::ListHosts().limit(500).target(), kStockQuestionTimeout)));
     SANQUAN_TRY_ASSIGN(const auto own, keys->organisations());
     for (const auto& host : page.hosts()) {
         if (std::ranges::count(own, host.organisation()) > 0) {

@@ -5,6 +5,7 @@
 #include <boost/json/array.hpp>
 
 #include "client/api/answers.h"
+#include "client/api/requests.h"
 #include "client/cli/health/commands.h"
 #include "client/lib/http_client.h"
 #include "client/support/error_text.h"
@@ -16,7 +17,7 @@ namespace {
 
 Result<api::EvidenceList> load_evidence(const client::NodeAddress& node) {
     client::HttpRequest request;
-    request.target = "/v1/evidence";
+    request.target = api::ListEvidence().target();
     SANQUAN_TRY_ASSIGN(const auto answer,
                        client::HttpClient(node).request(request, std::chrono::seconds(3)));
     const auto body = parse_strict_json(answer.body);

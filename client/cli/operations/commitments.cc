@@ -5,6 +5,7 @@
 #include <iterator>
 #include <string_view>
 
+#include "client/api/requests.h"
 #include "client/support/directory.h"
 #include "client/support/reader.h"
 #include "client/support/visible.h"
@@ -35,10 +36,8 @@ Result<api::Commitments> load_commitments(Context& context, const std::string& a
                                           const std::string& key_id) {
     SANQUAN_TRY_ASSIGN(const auto* profile, context.profile());
     SANQUAN_TRY_ASSIGN(auto ledger, open_ledger(context, as));
-    const std::string path = "/v1/organisations/" +
-                             client::percent_encode(profile->organisation_id(as)) + "/commitments" +
-                             (key_id.empty() ? "" : "?key=" + client::percent_encode(key_id));
-    SANQUAN_TRY_ASSIGN(auto answer, api::Commitments::read(ledger.get(path)));
+    SANQUAN_TRY_ASSIGN(auto answer,
+                       api::GetCommitments(profile->organisation_id(as)).key(key_id).get(ledger));
     if (!answer.complete()) {
         context.warn(
             context.say("there are more commitments than these; run `sanquan team commitments` "

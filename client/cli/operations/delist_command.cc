@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "client/api/answers.h"
+#include "client/api/requests.h"
 #include "client/cli/operations/commands.h"
 #include "client/cli/operations/send_transaction.h"
 #include "client/support/directory.h"
@@ -44,13 +45,11 @@ Result<SellersListings> load_sellers_listings(Context& context, const DelistFlag
             found.standing.push_back(listing.id());
         }
     };
-    const std::string id = client::percent_encode(flags.product);
     if (flags.product.starts_with("L-")) {
-        SANQUAN_TRY_ASSIGN(const auto answer,
-                           api::ListingAnswer::read(get_page(ledger, "/v1/market/listings/" + id)));
+        SANQUAN_TRY_ASSIGN(const auto answer, api::get_listing(patient(ledger), flags.product));
         take(answer.listing());
-    } else if (!id.empty()) {  // an empty filter would match every product
-        PageWalk walk{"/v1/market/listings?asset=" + id + '&', SIZE_MAX};
+    } else if (!flags.product.empty()) {  // an empty filter would match every product
+        PageWalk walk{api::ListListings().asset(flags.product).target(), SIZE_MAX};
         SANQUAN_TRY(walk_pages(context, ledger, walk, &api::ListingPage::listings, take));
     }
     return found;

@@ -7,12 +7,14 @@
 #include <string>
 
 #include "client/api/answers.h"
+#include "client/api/requests.h"
 #include "client/cli/operations/commands.h"
 #include "client/cli/operations/send_transaction.h"
 #include "client/cli/queries/edition_queries.h"
 #include "client/cli/queries/edition_text.h"
 #include "client/lib/ledger_client.h"
 #include "client/support/aliases.h"
+#include "client/support/pages.h"
 #include "client/support/reader.h"
 #include "client/support/visible.h"
 #include "ledger/codec/edition.pb.h"
@@ -94,8 +96,7 @@ bool has_had_change(const api::Edition& edition, wire::EditionChange change) {
 
 // Each party has its own appeal, so an edition that is under appeal may still be open to the sender's.
 bool has_own_appeal_left(client::LedgerClient& ledger, const EditionChangeFlags& flags) {
-    const auto answer = api::StopList::read(
-        ledger.get("/v1/stops?subject=" + client::percent_encode("asset/" + flags.asset)));
+    const auto answer = api::list_stops(ledger, "asset/" + flags.asset);
     const std::string name = keys::edition(flags.asset, flags.number);
     return answer && std::ranges::any_of(answer->stops(), [&](const auto& stop) {
                return stop.stop() == name && stop.may_appeal();
@@ -105,7 +106,7 @@ bool has_own_appeal_left(client::LedgerClient& ledger, const EditionChangeFlags&
 Status send_edition_change(Context& context, const EditionChangeFlags& flags,
                            wire::EditionChange change) {
     SANQUAN_TRY_ASSIGN(auto ledger, open_ledger(context, flags.sending.as));
-    const auto answer = load_edition_answer(ledger, flags.asset, flags.number);
+    const auto answer = api::get_edition(patient(ledger), flags.asset, flags.number);
     // A file for other signers can be written without a node.
     if (!answer && flags.sending.out.empty()) {
         return tl::unexpected(answer.error());

@@ -10,6 +10,7 @@
 #include <string_view>
 
 #include "client/api/answers.h"
+#include "client/api/requests.h"
 #include "client/cli/operations/operation_fields.h"
 #include "client/support/reader.h"
 #include "ledger/base/assert.h"
@@ -52,8 +53,10 @@ std::size_t index_of_field(const TypedFields& typed, std::string_view path) {
 
 bool ledger_lacks_totals(Context& context) {
     auto ledger = open_ledger(context, "");
-    const auto status =
-        api::NodeStatus::read(ledger ? ledger->get("/v1/status") : tl::unexpected(ledger.error()));
+    if (!ledger) {
+        return false;
+    }
+    const auto status = api::get_status(*ledger);
     return status && (!status->has_rules() || status->rules() == 1);
 }
 

@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "client/api/answers.h"
+#include "client/api/requests.h"
 #include "client/cli/operations/commands.h"
 #include "client/cli/operations/operation_fields.h"
 #include "client/cli/operations/send_transaction.h"
@@ -56,8 +57,7 @@ struct PrivateOffer : api::NegotiationRecord {
 
 Result<PrivateOffer> load_private_offer(const Context& context, client::LedgerClient& ledger,
                                         const std::string& id) {
-    const auto page = api::RecordPage::read(
-        get_page(ledger, "/v1/records?key=" + client::percent_encode("negotiation/" + id)));
+    const auto page = api::list_records(patient(ledger), "negotiation/" + id);
     if (!page && page.error().code != Code::kNotFound) {
         return tl::unexpected(page.error());
     }
@@ -88,7 +88,7 @@ Status list_private_offers(Context& context, client::LedgerClient& ledger) {
         {context.say("offer", "报价编号"), context.say("listing", "挂牌编号"),
          context.say("buyer", "买方"), context.say("price", "价格"), context.say("until", "截止"),
          context.say("state", "状态")}};
-    PageWalk walk{"/v1/records?key=negotiation%2F&", SIZE_MAX};
+    PageWalk walk{api::ListRecords("negotiation/").target(), SIZE_MAX};
     SANQUAN_TRY(walk_pages(
         context, ledger, walk, &api::RecordPage::records, [&](const api::RecordEntry& entry) {
             const PrivateOffer offer{api::NegotiationRecord(entry.record()),
@@ -181,9 +181,7 @@ void show_earlier_offer(Context& context, const OfferFlags& flags, const Private
 
 Status check_listing_stands(const Context& context, client::LedgerClient& ledger,
                             const OfferFlags& flags) {
-    SANQUAN_TRY_ASSIGN(const auto answer, api::ListingAnswer::read(get_page(
-                                              ledger, "/v1/market/listings/" +
-                                                          client::percent_encode(flags.listing))));
+    SANQUAN_TRY_ASSIGN(const auto answer, api::get_listing(patient(ledger), flags.listing));
     const std::string successor = answer.about().successor();
     if (successor.empty()) {
         return {};

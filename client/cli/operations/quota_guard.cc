@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <set>
 
+#include "client/api/requests.h"
 #include "client/cli/shell/confirm.h"
 #include "client/support/reader.h"
 
@@ -54,7 +55,7 @@ api::ListOfOperationResult QuotaGuard::try_as(const std::string& sender, const D
     if (!ledger) {
         return {};
     }
-    const auto status = ledger->get("/v1/status", kDryRunNodeWait);
+    const auto status = ledger->get(api::GetStatus().target(), kDryRunNodeWait);
     return status || status.error().code == Code::kRateLimited ? dry_run.run(*ledger, sender)
                                                                : api::ListOfOperationResult();
 }

@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "client/api/answers.h"
+#include "client/api/requests.h"
 #include "client/cli/operations/commands.h"
 #include "client/cli/operations/send_transaction.h"
 #include "client/cli/operations/used_reference.h"
@@ -203,9 +204,7 @@ Status run_refund(Context& context, const RefundFlags& flags) {
     SANQUAN_TRY_ASSIGN(const auto* profile, context.profile());
     const std::string seller = profile->organisation_id(flags.sending.as);
     SANQUAN_TRY_ASSIGN(auto ledger, open_ledger(context, flags.sending.as));
-    SANQUAN_TRY_ASSIGN(const auto answer,
-                       api::OrderAnswer::read(get_page(
-                           ledger, "/v1/market/orders/" + client::percent_encode(flags.order))));
+    SANQUAN_TRY_ASSIGN(const auto answer, api::get_order(patient(ledger), flags.order));
     // A deposit can also be refunded while its complaint goes on, so there the seller must say which it means.
     if (flags.agrees || (answer.order().status() == api::OrderStatus::kComplained &&
                          answer.hearing().has_concession())) {

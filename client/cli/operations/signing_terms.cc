@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "client/api/answers.h"
+#include "client/api/requests.h"
 #include "client/cli/operations/operation_fields.h"
 #include "client/cli/operations/transaction_file.h"
 #include "client/cli/queries/answer_text.h"
@@ -32,11 +33,6 @@ constexpr std::size_t kSaleLookUpsMax = 32;
 constexpr int kOperationsShownMax = 20;
 // The least that admission.validity_window_ms can be.
 constexpr std::uint64_t kShortestWindowMs = 600'000;
-
-template <typename Sale>
-std::string sale_target(const Sale& sale) {
-    return "/v1/assets/" + client::percent_encode(sale.asset()) + "/sale";
-}
 
 std::string term_line(std::string_view label, std::string_view value = {}) {
     return std::string("      ").append(label).append(value).append("\n");
@@ -211,7 +207,7 @@ void SigningTerms::name_sale(Sale& sale, bool even_if_unchanged) {
     if (!sale.grants().empty()) {
         return;
     }
-    const auto now = api::SaleTerms::read(look_up(sale_target(sale)));
+    const auto now = api::get_sale_terms(cached(), sale.asset());
     if (now && now->binding() && (even_if_unchanged || now->revised())) {
         sale.set_grants(from_hex(now->grants()).value_or(Bytes()));
         if (sale.content().empty()) {
@@ -229,7 +225,7 @@ void SigningTerms::name_sales(Operations& operations, bool in_draft) {
         if (!operation.transfer_shares().asset().empty()) {
             wire::TransferShares& transfer = *operation.mutable_transfer_shares();
             if (transfer.grants().empty()) {
-                const auto now = api::SaleTerms::read(look_up(sale_target(transfer)));
+                const auto now = api::get_sale_terms(cached(), transfer.asset());
                 transfer.set_grants(from_hex(now ? now->grants() : "").value_or(Bytes()));
             }
             continue;
@@ -265,7 +261,7 @@ std::string SigningTerms::sold_asset_text(const Sale& sale) {
             "still change the asset",
             "警告：该出售的有效期过远且未指明授权状况，卖方仍可能变更资产");
     }
-    const auto now = api::SaleTerms::read(look_up(sale_target(sale)));
+    const auto now = api::get_sale_terms(cached(), sale.asset());
     if (!now) {
         return text + unchecked_sale_line(context_, sale.asset());
     }
@@ -290,7 +286,7 @@ std::string SigningTerms::sold_asset_text(const Sale& sale) {
 }
 
 std::string SigningTerms::text_of(const wire::TradeOwnership& sale) {
-    const auto now = api::SaleTerms::read(look_up(sale_target(sale)));
+    const auto now = api::get_sale_terms(cached(), sale.asset());
     const std::string warning = no_data_warning(context_, now.value_or(api::SaleTerms()));
     return sold_asset_text(sale) + term_line(paint(context_, 'y', warning));
 }
@@ -309,11 +305,12 @@ std::string SigningTerms::text_of(const wire::TransferShares& transfer) {
         return text;
     }
     // An older node knows only the sale of the whole asset.
-    const auto exact = api::SaleTerms::read(
-        look_up(sale_target(transfer) + "?seller=" + client::percent_encode(transfer.seller()) +
-                "&buyer=" + client::percent_encode(transfer.buyer()) +
-                "&basis_points=" + std::to_string(transfer.basis_points())));
-    const auto now = exact ? exact : api::SaleTerms::read(look_up(sale_target(transfer)));
+    const auto exact = api::GetSaleTerms(transfer.asset())
+                           .seller(transfer.seller())
+                           .buyer(transfer.buyer())
+                           .basis_points(transfer.basis_points())
+                           .get(cached());
+    const auto now = exact ? exact : api::get_sale_terms(cached(), transfer.asset());
     if (!now || to_hex(transfer.grants()) != now->grants()) {
         return text + unchecked_sale_line(context_, transfer.asset());
     }
@@ -327,8 +324,7 @@ std::string SigningTerms::text_of(const wire::TransferShares& transfer) {
 }
 
 std::string SigningTerms::text_of(const wire::SignAgreement& signature) {
-    const auto page = api::RecordPage::read(
-        look_up("/v1/records?key=" + client::percent_encode("agreement/" + signature.agreement())));
+    const auto page = api::list_records(cached(), "agreement/" + signature.agreement());
     if (!page) {
         return term_line(context_.say("legs not checked; run sanquan agreement show {0}",
                                       "未核对各项给付；请执行 sanquan agreement show {0}",
@@ -342,7 +338,7 @@ std::string SigningTerms::text_of(const wire::SignAgreement& signature) {
 }
 
 std::string SigningTerms::text_of(const wire::CastVote& vote) {
-    const auto page = api::RecordPage::read(look_up(proposal_target(vote.proposal())));
+    const auto page = api::list_records(cached(), "proposal/" + vote.proposal());
     if (!page || vote.proposal().empty()) {
         return term_line(context_.say("proposal not checked; run sanquan govern show {0}",
                                       "未核对提案；请执行 sanquan govern show {0}",
@@ -358,8 +354,7 @@ std::string SigningTerms::text_of(const wire::CastVote& vote) {
 }
 
 std::string SigningTerms::text_of(const wire::SignDraft& signature) {
-    const auto answer =
-        api::DraftAnswer::read(look_up("/v1/drafts/" + client::percent_encode(signature.draft())));
+    const auto answer = api::get_draft(cached(), signature.draft());
     wire::Operation drafted;
     // The digest keeps a node from showing other terms than those that are signed.
     const auto chain = context_.chain();
@@ -376,8 +371,7 @@ std::string SigningTerms::text_of(const wire::SignDraft& signature) {
 
 std::string SigningTerms::text_of(const wire::PlaceOrder& order) {
     std::string text;
-    if (const auto answer = api::ListingAnswer::read(
-            look_up("/v1/market/listings/" + client::percent_encode(order.listing())))) {
+    if (const auto answer = api::get_listing(cached(), order.listing())) {
         const api::CreateListing terms = answer->listing().terms();
         const boost::json::object bought{
             {"seller", answer->listing().seller()},
@@ -394,8 +388,7 @@ std::string SigningTerms::text_of(const wire::PlaceOrder& order) {
 }
 
 std::string SigningTerms::text_of(const wire::LiftFreeze& lifting) {
-    if (const auto answer = api::RecordPage::read(
-            look_up("/v1/records?key=" + client::percent_encode("freeze/" + lifting.subject())))) {
+    if (const auto answer = api::list_records(cached(), "freeze/" + lifting.subject())) {
         const auto freeze = api::FreezeRecord::read(answer->records().front().record().json());
         if (freeze && freeze->ratified()) {
             return {};

@@ -32,6 +32,10 @@ class SigningTerms {
 
     client::LedgerClient* ledger();
     Result<boost::json::object> look_up(const std::string& target);
+    // look_up, as the transport of a request.
+    auto cached() {
+        return [this](const std::string& target) { return look_up(target); };
+    }
     void name_sales(Operations& operations, bool in_draft);
     template <typename Sale>
     void name_sale(Sale& sale, bool even_if_unchanged);

@@ -4,6 +4,7 @@
 #include <boost/json/array.hpp>
 
 #include "client/api/answers.h"
+#include "client/api/requests.h"
 #include "client/cli/operations/commands.h"
 #include "client/cli/operations/commitments.h"
 #include "client/cli/operations/key_file.h"
@@ -75,8 +76,7 @@ std::string team_sums_text(const Context& context, const api::ListOfMoney& sums)
 Result<api::Team> load_team(Context& context, const std::string& as) {
     SANQUAN_TRY_ASSIGN(const auto* profile, context.profile());
     SANQUAN_TRY_ASSIGN(auto ledger, open_ledger(context, as));
-    return api::Team::read(ledger.get(
-        "/v1/organisations/" + client::percent_encode(profile->organisation_id(as)) + "/team"));
+    return api::get_team(ledger, profile->organisation_id(as));
 }
 
 Status list_team(Context& context, const TeamFlags& flags) {

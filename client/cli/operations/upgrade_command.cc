@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "client/api/answers.h"
+#include "client/api/requests.h"
 #include "client/cli/operations/commands.h"
 #include "client/cli/operations/operation_fields.h"
 #include "client/cli/operations/send_transaction.h"
@@ -51,10 +52,9 @@ Result<std::string> overdue_complaints(Context& context, const std::string& read
         return std::string();
     }
     std::string lines;
-    std::string target = "/v1/market/complaints?limit=500";
+    auto request = api::ListComplaints().limit(500);
     while (true) {
-        SANQUAN_TRY_ASSIGN(const auto page, api::ComplaintPage::read(
-                                                ask_patiently([&] { return ledger.get(target); })));
+        SANQUAN_TRY_ASSIGN(const auto page, ask_patiently([&] { return request.get(ledger); }));
         for (const auto& complaint : page.complaints()) {
             const TimeMs deadline{complaint.decision_deadline_ms()};
             const std::string order = visible(complaint.order());
@@ -69,7 +69,7 @@ Result<std::string> overdue_complaints(Context& context, const std::string& read
         if (cursor.empty()) {
             return lines;
         }
-        target = "/v1/market/complaints?limit=500&cursor=" + client::percent_encode(cursor);
+        request.cursor(cursor);
     }
 }
 

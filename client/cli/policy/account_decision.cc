@@ -9,6 +9,7 @@
 
 #include "client/api/answers.h"
 #include "client/api/bookings.h"
+#include "client/api/requests.h"
 #include "client/cli/queries/standing.h"
 #include "client/cli/shell/confirm.h"
 #include "client/support/aliases.h"
@@ -233,9 +234,7 @@ class AccountDecision {
     Result<std::multiset<std::uint64_t>> load_approval_times(std::uint64_t since_ms) {
         std::set<std::string> alike;
         std::vector<wire::StatementRecord> approvals;
-        PageWalk walk{
-            "/v1/statements?subject=" + client::percent_encode(request_.terms().subject()) + '&',
-            SIZE_MAX};
+        PageWalk walk{api::ListStatements().subject(request_.terms().subject()).target(), SIZE_MAX};
         const auto take = [&](const api::StatementEntry& entry) {
             wire::StatementRecord one;
             if (!read_record(entry.statement().json(), one)) {
@@ -260,19 +259,14 @@ class AccountDecision {
     }
 
     Result<std::vector<std::uint64_t>> load_booking_times(std::uint64_t since_ms) {
-        const std::string target = fmt::format(
-            "/v1/journal?kind={}&party={}&from={}", is_deposit() ? "issue" : "redemption",
-            client::percent_encode(request_.signer()),
-            client::percent_encode(format_rfc3339(static_cast<std::int64_t>(since_ms / 1'000))));
+        auto journal = api::GetJournal()
+                           .kind(is_deposit() ? "issue" : "redemption")
+                           .party(request_.signer())
+                           .from(format_rfc3339(static_cast<std::int64_t>(since_ms / 1'000)));
         std::vector<std::uint64_t> times;
         std::string cursor;
         do {
-            SANQUAN_TRY_ASSIGN(
-                const auto page,
-                api::Tables::read(
-                    get_page(ledger_, cursor.empty()
-                                          ? target
-                                          : target + "&cursor=" + client::percent_encode(cursor))));
+            SANQUAN_TRY_ASSIGN(const auto page, journal.cursor(cursor).get(patient(ledger_)));
 
             SANQUAN_TRY_ASSIGN(const auto rows,
                                api::BookingRow::read_rows(page.tables().front().rows()));
@@ -292,7 +286,7 @@ class AccountDecision {
     }
 
     Status add_open_drafts(SimilarBookings& similar) {
-        PageWalk walk{"/v1/drafts?", SIZE_MAX};
+        PageWalk walk{api::ListDrafts().target(), SIZE_MAX};
         return walk_pages(
             context_, ledger_, walk, &api::DraftPage::drafts, [&](const api::Draft& entry) {
                 wire::SubmitDraft draft;
@@ -337,10 +331,9 @@ Status send_account_decision(Context& context, const wire::Operation& decision, 
                              const SendOptions& sending) {
     SANQUAN_TRY_ASSIGN(const auto* profile, context.profile());
     SANQUAN_TRY_ASSIGN(auto ledger, open_ledger(context, sending.as));
-    SANQUAN_TRY_ASSIGN(const auto answer,
-                       api::SignedStatement::read(get_page(
-                           ledger, "/v1/statements/" + client::percent_encode(
-                                                           decision.make_statement().answers()))));
+    SANQUAN_TRY_ASSIGN(
+        const auto answer,
+        api::get_signed_statement(patient(ledger), decision.make_statement().answers()));
     wire::StatementRecord request;
     SANQUAN_TRY(read_record(answer.statement().json(), request));
     // The ledger says why a closed request takes no answer.

@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "client/api/answers.h"
+#include "client/api/requests.h"
 #include "client/cli/operations/operation_fields.h"
 #include "client/cli/operations/send_transaction.h"
 #include "client/cli/policy/account_decision.h"
@@ -171,9 +172,7 @@ Status attest(Context& context, AttestFlags flags) {
 
 Status answer_statement(Context& context, AttestFlags flags) {
     SANQUAN_TRY_ASSIGN(auto ledger, open_ledger(context, flags.sending.as));
-    SANQUAN_TRY_ASSIGN(const auto asked,
-                       api::SignedStatement::read(
-                           ledger.get("/v1/statements/" + client::percent_encode(flags.answers))));
+    SANQUAN_TRY_ASSIGN(const auto asked, api::get_signed_statement(ledger, flags.answers));
     SANQUAN_TRY_ASSIGN(const auto forms, load_rows(ledger, "form"));
     const std::string form = asked.statement().terms().form();
     const auto names = answer_forms(forms, form, true);

@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "client/api/answers.h"
+#include "client/api/requests.h"
 #include "client/cli/policy/commands.h"
 #include "client/cli/policy/form_text.h"
 #include "client/cli/shell/command.h"
@@ -136,7 +137,7 @@ Status show_row(Context& context, const RowQuery& query) {
 
 Status list_code_lists(Context& context, const RowQuery& query) {
     SANQUAN_TRY_ASSIGN(auto ledger, open_ledger(context, query.as));
-    SANQUAN_TRY_ASSIGN(const auto answer, api::RuleTables::read(ledger.get("/v1/rules")));
+    SANQUAN_TRY_ASSIGN(const auto answer, api::list_rule_tables(ledger));
     boost::json::array lists;
     std::string text;
     for (const std::string& name : answer.tables()) {

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "client/api/requests.h"
 #include "client/support/pages.h"
 #include "client/support/visible.h"
 #include "ledger/codec/json_format.h"
@@ -11,11 +12,7 @@ namespace sanquan::cli {
 
 Result<ListedRows> load_rows(client::LedgerClient& ledger, const std::string& table,
                              const std::string& key) {
-    SANQUAN_TRY_ASSIGN(
-        const auto answer,
-        api::RuleRows::read(
-            get_page(ledger, "/v1/rules/" + client::percent_encode(table) +
-                                 (key.empty() ? "" : "?key=" + client::percent_encode(key)))));
+    SANQUAN_TRY_ASSIGN(const auto answer, api::ListRuleRows(table).key(key).get(patient(ledger)));
     ListedRows rows;
     for (const auto& item : answer.rows()) {
         ListedRow& listed = rows.emplace_back();

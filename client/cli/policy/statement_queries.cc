@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "client/api/answers.h"
+#include "client/api/requests.h"
 #include "client/cli/policy/commands.h"
 #include "client/cli/policy/form_text.h"
 #include "client/cli/policy/notation.h"
@@ -43,7 +44,7 @@ std::string moment_text(const Context& context, std::uint64_t time_ms) {
 }
 
 Result<std::string> statements_target(Context& context, const StatementFlags& flags) {
-    std::string target = "/v1/statements?";
+    api::ListStatements request;
     for (const auto& [name, typed] : flags.filters) {
         std::string value = typed;
         if (name == "by") {
@@ -52,9 +53,9 @@ Result<std::string> statements_target(Context& context, const StatementFlags& fl
         if (name == "subject") {
             SANQUAN_TRY_ASSIGN(value, subject_key(context, typed));
         }
-        target.append(name).append("=").append(client::percent_encode(value)) += '&';
+        request.require(name, value);
     }
-    return target;
+    return request.target();
 }
 
 Status list_statements(Context& context, const StatementFlags& flags) {
@@ -144,8 +145,7 @@ std::string statement_text(const Context& context, const api::SignedStatement& i
 
 Status show_statement(Context& context, const StatementFlags& flags) {
     SANQUAN_TRY_ASSIGN(auto ledger, open_ledger(context, flags.as));
-    SANQUAN_TRY_ASSIGN(const auto item, api::SignedStatement::read(ledger.get(
-                                            "/v1/statements/" + client::percent_encode(flags.id))));
+    SANQUAN_TRY_ASSIGN(const auto item, api::get_signed_statement(ledger, flags.id));
     std::string text;
     if (!context.json) {
         wire::StatementRecord record;

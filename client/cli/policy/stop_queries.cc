@@ -3,6 +3,7 @@
 #include <memory>
 #include <string>
 
+#include "client/api/requests.h"
 #include "client/cli/policy/commands.h"
 #include "client/cli/policy/notation.h"
 #include "client/cli/queries/answer_text.h"
@@ -20,8 +21,7 @@ struct StopFlags {
 Status list_stops(Context& context, const StopFlags& flags) {
     SANQUAN_TRY_ASSIGN(auto ledger, open_ledger(context, flags.as));
     SANQUAN_TRY_ASSIGN(const std::string subject, subject_key(context, flags.of));
-    SANQUAN_TRY_ASSIGN(const auto answer,
-                       ledger.get("/v1/stops?subject=" + client::percent_encode(subject)));
+    SANQUAN_TRY_ASSIGN(const auto answer, api::ListStops(subject).get_json(ledger));
     const std::string text = context.json ? "" : stops_text(context, answer);
     show(context, answer,
          text.empty() ? context.say("no stop that you may read\n", "没有本方可查阅的停止措施\n")

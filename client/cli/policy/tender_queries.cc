@@ -11,6 +11,7 @@
 #include <utility>
 #include <vector>
 
+#include "client/api/requests.h"
 #include "client/cli/policy/commands.h"
 #include "client/cli/shell/record_text.h"
 #include "client/support/directory.h"
@@ -60,7 +61,7 @@ std::string tender_stage_text(const Context& context, const api::Tender& tender)
 Status list_tenders(Context& context, const TenderQuery& query) {
     SANQUAN_TRY_ASSIGN(auto ledger, open_ledger(context, query.as));
     std::vector<api::Tender> tenders;
-    PageWalk walk{"/v1/tenders?", std::numeric_limits<std::uint32_t>::max()};
+    PageWalk walk{api::ListTenders().target(), std::numeric_limits<std::uint32_t>::max()};
     SANQUAN_TRY(walk_pages(context, ledger, walk, &api::TenderPage::tenders,
                            [&](const api::Tender& tender) { tenders.push_back(tender); }));
     std::ranges::sort(tenders, std::greater(), &api::Tender::opened_ms);
@@ -193,9 +194,7 @@ Status show_tender(Context& context, const TenderQuery& query) {
 
 Result<api::Tender> load_tender(Context& context, const std::string& id, const std::string& as) {
     SANQUAN_TRY_ASSIGN(auto ledger, open_ledger(context, as));
-    SANQUAN_TRY_ASSIGN(
-        const auto page,
-        api::TenderPage::read(ledger.get("/v1/tenders?id=" + client::percent_encode(id))));
+    SANQUAN_TRY_ASSIGN(const auto page, api::ListTenders().id(id).get(ledger));
     if (page.tenders().empty() || page.tenders().front().id() != id) {
         return fail(Code::kNotFound, id);
     }

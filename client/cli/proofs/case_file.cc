@@ -6,10 +6,10 @@
 #include <set>
 #include <utility>
 
+#include "client/api/reports.h"
 #include "client/books/workbook_writer.h"
 #include "client/cli/proofs/case_paper.h"
 #include "client/cli/proofs/cover_sheet.h"
-#include "client/support/answer.h"
 #include "client/support/base64.h"
 #include "client/support/visible.h"
 #include "ledger/base/number.h"
@@ -65,18 +65,17 @@ struct DatedReceipt {
     TimeMs time;
 };
 
-bool receipt_shows_row(const DatedReceipt& proven, const boost::json::object& row) {
+bool receipt_shows_row(const DatedReceipt& proven, const api::CitedRow& row) {
     const wire::Receipt& receipt = proven.receipt;
-    const std::string id = member_text(row, "id");
+    const std::string id = row.id();
     const std::string prefix = fmt::format("{}.{}.", receipt.height(), receipt.index());
-    if (!id.starts_with(prefix) || member_number(row, "time") != proven.time.value) {
+    if (!id.starts_with(prefix) || row.time() != proven.time.value) {
         return false;
     }
     const auto operation =
         parse_whole<std::uint16_t>(id.substr(prefix.size(), id.rfind('.') - prefix.size()));
-    return member_text(row, "code") != "OK" ||
-           (operation && *operation < receipt.results_size() && receipt.code() == 0 &&
-            receipt.results(*operation).code() == 0);
+    return row.code() != "OK" || (operation && *operation < receipt.results_size() &&
+                                  receipt.code() == 0 && receipt.results(*operation).code() == 0);
 }
 
 // Returns for each row whether a trade's voucher shows it too. Each row needs its receipt, and each proof a row.
@@ -99,10 +98,10 @@ Result<std::vector<bool>> verify_case_rows(const Context& context, const CaseCon
     std::set<std::string> ids;
     std::set<std::string> used;
     std::vector<bool> is_trade;
-    for (const auto& row : case_rows(content.answer, "journal")) {
-        const std::string id = member_text(row, "id");
-        const auto receipt = receipts.find(member_text(row, "transaction"));
-        const auto trade = trades.find(trades.contains(id) ? id : member_text(row, "subject"));
+    for (const auto& row : api::ListOfCitedRow(case_rows(content.answer, "journal"))) {
+        const std::string id = row.id();
+        const auto receipt = receipts.find(row.transaction());
+        const auto trade = trades.find(trades.contains(id) ? id : row.subject());
         is_trade.push_back(trade != trades.end() && shows_row(trade->second, row));
         if (!ids.insert(id).second || receipt == receipts.end() ||
             !receipt_shows_row(receipt->second, row) || (trades.contains(id) && !is_trade.back())) {
@@ -191,10 +190,10 @@ const char* case_limits(const Context& context) {
 
 }  // namespace
 
-std::vector<boost::json::object> case_rows(const api::Tables& answer, const std::string& table) {
+api::ListOfView case_rows(const api::Tables& answer, const std::string& table) {
     for (const auto& one : answer.tables()) {
         if (one.name() == table) {
-            return member_objects(one.json(), "rows");
+            return one.rows();
         }
     }
     return {};
@@ -205,15 +204,13 @@ std::vector<std::string> case_account(const Context& context, const api::Tables&
     const auto name_of = [&](const std::string& id) {
         return books::party_name(answer, id, context);
     };
-    for (const auto& found : case_rows(answer, "cases")) {
-        const auto words = [&](const std::string& name) {
-            return member_text(
-                found, context.chinese && found.contains(name + "_zh") ? name + "_zh" : name);
-        };
-        lines.push_back(context.say("Case {0} ({1}): {2}", "案件 {0}（{1}）：{2}", words("id"),
-                                    words("status"), words("sentence")));
+    for (const auto& found : api::ListOfCaseRow(case_rows(answer, "cases"))) {
+        lines.push_back(context.say(
+            "Case {0} ({1}): {2}", "案件 {0}（{1}）：{2}", found.id(),
+            context.chinese && found.has_status_zh() ? found.status_zh() : found.status(),
+            context.chinese && found.has_sentence_zh() ? found.sentence_zh() : found.sentence()));
         add_case_totals(context, answer, lines);
-        const auto cited = member_list(found, "rows").size();
+        const auto cited = found.rows().size();
         const auto shown =
             std::max(case_rows(answer, "journal").size(), case_rows(answer, "trades").size());
         if (shown < cited) {
@@ -222,15 +219,16 @@ std::vector<std::string> case_account(const Context& context, const api::Tables&
         }
     }
     for (const bool is_opening : {true, false}) {
-        for (const auto& step : case_rows(answer, is_opening ? "opening" : "steps")) {
-            const std::string time = time_text({member_number(step, "time")}, context.zone);
-            const std::string signer = name_of(member_text(step, "signer"));
-            const std::string value = member_text(step, "reason");
+        for (const auto& step :
+             api::ListOfCaseStepRow(case_rows(answer, is_opening ? "opening" : "steps"))) {
+            const std::string time = time_text({step.time()}, context.zone);
+            const std::string signer = name_of(step.signer());
+            const std::string value = step.reason();
             const std::string reason =
                 is_salted_reason(value)
                     ? context.say("(the reason is kept by that office)", "（理由由该单位保管）")
                     : value;
-            const auto receivers = member_texts(step, "addressees");
+            const auto receivers = step.addressees();
             if (is_opening) {
                 lines.push_back(context.say("{0}  {1} opened it: {2}", "{0}  {1}立案：{2}", time,
                                             signer, reason));
@@ -251,16 +249,13 @@ std::vector<std::string> case_account(const Context& context, const api::Tables&
     return lines;
 }
 
-bool shows_row(const VerifiedTrade& trade, const boost::json::object& row) {
+bool shows_row(const VerifiedTrade& trade, const api::CitedRow& row) {
     // An order and its full refund have the same parties and sum as the trade, but the voucher proves neither.
-    const std::string kind = member_text(row, "kind");
+    const std::string kind = row.kind();
     return (kind == "sale" || kind == "settlement" || kind == "paid-use") && trade.terms &&
-           trade.asset == member_text(row, "asset") &&
-           trade.terms->seller.id == member_text(row, "seller") &&
-           trade.terms->buyer.id == member_text(row, "buyer") &&
-           trade.currency == member_text(row, "currency") &&
-           trade.terms->price.to_string() ==
-               (row.contains("amount") ? member_text(row, "amount") : "0");
+           trade.asset == row.asset() && trade.terms->seller.id == row.seller() &&
+           trade.terms->buyer.id == row.buyer() && trade.currency == row.currency() &&
+           trade.terms->price.to_string() == (row.has_amount() ? row.amount() : "0");
 }
 
 Result<std::string> make_case_page(Context& context, const CaseContent& content,
@@ -343,7 +338,7 @@ Result<VerifiedCase> verify_case_file(const Context& context, ByteView file,
     const auto cases = case_rows(content.answer, "cases");
     if (!signer || named.kind != FactKind::kHeld ||
         named.key != keys::organisation(seal->signer()) || cases.size() != 1 ||
-        member_text(cases[0], "id") != seal->key() ||
+        api::CaseRow(cases[0]).id() != seal->key() ||
         std::none_of(values.begin(), values.end(), [&](const wire::Fact& value) {
             return value.name() == "rows" && value.value() == std::to_string(is_trade.size());
         })) {

@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "client/api/answers.h"
+#include "client/api/reports.h"
 #include "client/cli/shell/command.h"
 #include "ledger/proof/trade_voucher.h"
 
@@ -30,11 +31,11 @@ struct VerifiedCase {
 };
 
 // The rows of one table of a case, or none.
-std::vector<boost::json::object> case_rows(const api::Tables& answer, const std::string& table);
+api::ListOfView case_rows(const api::Tables& answer, const std::string& table);
 // What was found and who decided what, in sentences that are safe to print.
 std::vector<std::string> case_account(const Context& context, const api::Tables& answer);
 // Whether the voucher shows the row's asset, parties and amount.
-bool shows_row(const VerifiedTrade& trade, const boost::json::object& row);
+bool shows_row(const VerifiedTrade& trade, const api::CitedRow& row);
 
 // The page without its last line. kProofInvalid if the rows contradict their proofs, so that nobody signs those.
 Result<std::string> make_case_page(Context& context, const CaseContent& content,

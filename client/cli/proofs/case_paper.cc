@@ -6,7 +6,6 @@
 #include "client/books/report_sheet.h"
 #include "client/cli/proofs/case_file.h"
 #include "client/import/trades/cell_words.h"
-#include "client/support/answer.h"
 
 namespace sanquan::cli {
 namespace {
@@ -48,7 +47,7 @@ books::ReportSheet printed_rows(const Context& context, const api::Tables& answe
          {"amount", context.say("Amount", "金额")},
          {"proof", context.say("Proof", "证明")}}};
     const books::ReportSheet journal = sheet_named(sheets, "journal");
-    const auto rows = case_rows(answer, "journal");
+    const api::ListOfCitedRow rows(case_rows(answer, "journal"));
     const bool has_deals = !case_rows(answer, "deals").empty();
     for (std::size_t i = 0; i < std::min(journal.rows.size(), rows.size()); ++i) {
         const auto cell = [&](const char* name) {
@@ -60,8 +59,8 @@ books::ReportSheet printed_rows(const Context& context, const api::Tables& answe
                                             : cell("sender").text};
         books::Cell amount = cell("amount");
         // Every step of an order repeats its price, which the table of deals has once.
-        if (has_deals && imports::is_one_of(member_text(rows[i], "kind"),
-                                            "order|delivery|acceptance|complaint|voucher")) {
+        if (has_deals &&
+            imports::is_one_of(rows[i].kind(), "order|delivery|acceptance|complaint|voucher")) {
             amount = {};
         } else if (is_figure(amount)) {
             amount.text = cell("currency").text + ' ' + amount.text;

@@ -5,9 +5,9 @@
 #include <set>
 #include <sstream>
 
+#include "client/api/answers.h"
 #include "client/cli/proofs/trade_proof.h"
 #include "client/cli/shell/record_text.h"
-#include "client/support/answer.h"
 #include "client/support/base64.h"
 #include "client/support/visible.h"
 #include "ledger/codec/state_asset.pb.h"
@@ -79,8 +79,9 @@ std::set<Bytes> referenced_keys(const VerifiedFact& fact) {
     }
     // A trade's receipt names neither buyer nor seller. The record that it wrote does.
     if (fact.kind == FactKind::kReceipt && content.is_object()) {
-        for (const auto& result : member_objects(content.get_object(), "results")) {
-            const std::string subject = member_text(result, "subject");
+        const api::Receipt receipt(api::Part::unchecked(content.get_object()));
+        for (const auto& result : receipt.results()) {
+            const std::string subject = result.subject();
             if (subject.starts_with("O-")) {
                 found.insert(keys::order(subject));
             } else if (subject.starts_with("V-")) {

@@ -3,6 +3,7 @@
 #include <chrono>
 
 #include "client/api/answers.h"
+#include "client/api/requests.h"
 #include "client/support/answer.h"
 #include "client/support/pages.h"
 #include "client/support/patience.h"
@@ -17,17 +18,11 @@ namespace {
 // Only the next block makes a new record provable, and it usually follows within milliseconds.
 constexpr auto kNewEditionPatience = std::chrono::seconds(2);
 
-std::string edition_target(const EditionWish& wish) {
-    return "/v1/assets/" + client::percent_encode(wish.asset) + "/editions/" +
-           std::to_string(wish.number);
-}
-
 // The node does not say which licences include a stopped edition, so the first order stands for them.
 Result<std::string> find_including_order(const Context& context, client::LedgerClient& ledger,
                                          const EditionWish& wish) {
     SANQUAN_TRY_ASSIGN(const auto answer,
-                       api::HoldingPage::read(get_page(
-                           ledger, "/v1/holdings?asset=" + client::percent_encode(wish.asset))));
+                       api::ListHoldings().asset(wish.asset).get(patient(ledger)));
     for (const auto& holding : answer.holdings()) {
         for (const auto& licence : holding.licences()) {
             std::string order = licence.order();
@@ -36,8 +31,7 @@ Result<std::string> find_including_order(const Context& context, client::LedgerC
             }
             SANQUAN_TRY_ASSIGN(
                 const auto asked,
-                api::EditionAnswer::read(get_page(
-                    ledger, edition_target(wish) + "?order=" + client::percent_encode(order))));
+                api::GetEdition(wish.asset, wish.number).order(order).get(patient(ledger)));
             if (find_code(asked.edition().included()) != Code::kEditionNotIncluded) {
                 return order;
             }
@@ -53,8 +47,7 @@ Result<Bytes> fetch_edition_record(const Context& context, client::LedgerClient&
                                    const ChainId& chain, const EditionWish& wish) {
     const Bytes key = keys::edition(wish.asset, wish.number);
     for (const Poll poll(kNewEditionPatience);;) {
-        SANQUAN_TRY_ASSIGN(Bytes file,
-                           ledger.get_file("/v1/proofs/state?key=" + client::percent_encode(key)));
+        SANQUAN_TRY_ASSIGN(Bytes file, ledger.get_file(api::ProveState(key).target()));
         SANQUAN_TRY_ASSIGN(const VerifiedFact fact, verify_voucher(chain, file));
         if (fact.kind != FactKind::kAbsent) {
             return file;
@@ -73,7 +66,7 @@ Result<Bytes> fetch_edition_record(const Context& context, client::LedgerClient&
 Result<ProvenEdition> fetch_edition_voucher(const Context& context, client::LedgerClient& ledger,
                                             const ChainId& chain, const EditionWish& wish) {
     SANQUAN_TRY_ASSIGN(const auto listed,
-                       api::EditionAnswer::read(get_page(ledger, edition_target(wish))));
+                       api::get_edition(patient(ledger), wish.asset, wish.number));
     if (listed.edition().published_ms() == 0) {
         return fail(
             find_code(listed.edition().state()).value_or(Code::kBadAnswer),

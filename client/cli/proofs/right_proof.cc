@@ -7,9 +7,10 @@
 #include <sstream>
 
 #include "client/api/answers.h"
+#include "client/api/request.h"
+#include "client/api/requests.h"
 #include "client/cli/proofs/cover_sheet.h"
 #include "client/support/aliases.h"
-#include "client/support/answer.h"
 #include "client/support/pages.h"
 #include "client/support/patience.h"
 #include "client/support/reader.h"
@@ -62,12 +63,11 @@ Result<AskedMoment> find_moment(Context& context, client::LedgerClient& ledger,
         time = std::min(time, end);
     }
     for (const Poll poll(kSealingPatience);;) {
-        SANQUAN_TRY_ASSIGN(const auto status,
-                           api::NodeStatus::read(get_page(ledger, "/v1/status")));
-        SANQUAN_TRY_ASSIGN(const auto found,
-                           get_page(ledger, "/v1/time/" + client::percent_encode(
-                                                              rfc3339_text(time, context.zone))));
-        const std::uint64_t height = member_number(found, "height");
+        SANQUAN_TRY_ASSIGN(const auto status, api::get_status(patient(ledger)));
+        SANQUAN_TRY_ASSIGN(
+            const auto found,
+            api::get_block_at_time(patient(ledger), rfc3339_text(time, context.zone)));
+        const std::uint64_t height = found.height();
         if (height == 0) {
             return fail(Code::kNotFound,
                         context.say("the ledger had not begun then; give a later day",
@@ -95,12 +95,14 @@ Result<std::vector<std::string>> ask_about_use(client::LedgerClient& ledger, Rig
     std::vector<api::WayToUse> ways;
     std::string cursor;
     do {
-        const std::string target = fmt::format(
-            "/v1/rights?asset={}&holder={}&at={}&edition={}&time_ms={}{}{}{}{}",
-            client::percent_encode(claim.asset), client::percent_encode(claim.holder), claim.height,
-            claim.edition, claim.time_ms, claim.content.empty() ? "" : "&content=", claim.content,
-            cursor.empty() ? "" : "&cursor=", client::percent_encode(cursor));
-        SANQUAN_TRY_ASSIGN(const auto page, api::RightsPage::read(get_page(ledger, target)));
+        auto request = api::GetRights(claim.asset)
+                           .holder(claim.holder)
+                           .at(claim.height)
+                           .edition(claim.edition)
+                           .time_ms(claim.time_ms)
+                           .content(claim.content)
+                           .cursor(cursor);
+        SANQUAN_TRY_ASSIGN(const auto page, request.get(patient(ledger)));
         if (!page.has_use()) {
             return fail(Code::kUnsupported, "this node is too old; choose another with --node");
         }
@@ -134,11 +136,9 @@ Result<std::vector<std::string>> ask_about_use(client::LedgerClient& ledger, Rig
 
 // Adds what the party's row of the trace says about its files and its term.
 Status add_traced_row(Context& context, client::LedgerClient& ledger, RightClaim& claim) {
-    const auto trace = api::Trace::read(
-        get_indexed_page(context, ledger,
-                         fmt::format("/v1/assets/{}/trace?party={}{}{}", claim.asset,
-                                     client::percent_encode(claim.holder),
-                                     claim.content.empty() ? "" : "&content=", claim.content)));
+    const auto trace = api::Trace::read(get_indexed_page(
+        context, ledger,
+        api::GetTrace(claim.asset).party(claim.holder).content(claim.content).target()));
     if (!trace && trace.error().code == Code::kBadRequest) {
         // An older node knows only editions, so it cannot answer for any other file.
         if (!claim.content.empty() && claim.edition == 0) {
@@ -161,8 +161,7 @@ Status add_traced_row(Context& context, client::LedgerClient& ledger, RightClaim
 Result<SignerVouchers> load_signer_vouchers(client::LedgerClient& ledger,
                                             const trade::Member& member) {
     const auto load = [&](const Bytes& key) {
-        return ask_patiently(
-            [&] { return ledger.get_file("/v1/proofs/state?key=" + client::percent_encode(key)); });
+        return ask_patiently([&] { return ledger.get_file(api::ProveState(key).target()); });
     };
     SignerVouchers vouchers;
     SANQUAN_TRY_ASSIGN(vouchers.organisation, load(keys::organisation(member.id)));
@@ -235,13 +234,14 @@ class RightEvidence {
     [[nodiscard]] const std::string& html() const { return html_; }
 
   private:
-    Result<Enclosure> load(const std::string& target) {
-        SANQUAN_TRY_ASSIGN(Bytes voucher, ask_patiently([&] { return ledger_.get_file(target); }));
+    Result<Enclosure> load(const api::Request& request) {
+        SANQUAN_TRY_ASSIGN(Bytes voucher,
+                           ask_patiently([&] { return ledger_.get_file(request.target()); }));
         SANQUAN_TRY_ASSIGN(VerifiedFact fact, verify_voucher(chain_, voucher));
         return Enclosure{std::move(voucher), std::move(fact)};
     }
     Result<Enclosure> load_block(std::uint64_t height) {
-        return load(fmt::format("/v1/proofs/checkpoint?at={}", height));
+        return load(api::ProveCheckpoint().at(height));
     }
     void enclose(const Enclosure& found) {
         html_ += enclosure_html(found.voucher);
@@ -254,8 +254,7 @@ class RightEvidence {
             return Bytes();
         }
         const bool absence_matters = key.starts_with("right/");
-        auto answer = load(fmt::format("/v1/proofs/state?key={}&at={}", client::percent_encode(key),
-                                       claim_.height));
+        auto answer = load(api::ProveState(key).at(claim_.height));
         if (!answer && answer.error().code == Code::kForbidden) {
             const bool is_absent =
                 answer.error().context.find("no such record") != std::string::npos;
@@ -375,7 +374,7 @@ Status prove_right(Context& context, const RightQuestion& question) {
     RightClaim claim;
     SANQUAN_TRY_ASSIGN(claim.holder, organisation_named(context, question.holder));
     // A misspelt id never has a right, and must not read as a statement about the real party.
-    SANQUAN_TRY(get_page(ledger, "/v1/organisations/" + client::percent_encode(claim.holder)));
+    SANQUAN_TRY(api::get_organisation(patient(ledger), claim.holder));
     SANQUAN_TRY_ASSIGN(const AskedMoment moment, find_moment(context, ledger, question.at));
     claim.asset = question.asset;
     claim.edition = question.edition;

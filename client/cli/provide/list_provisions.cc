@@ -7,6 +7,7 @@
 #include <utility>
 #include <vector>
 
+#include "client/api/requests.h"
 #include "client/cli/provide/commands.h"
 #include "client/cli/queries/provision_text.h"
 #include "client/cli/shell/record_text.h"
@@ -38,7 +39,7 @@ Result<std::map<std::string, ProvidedDataset>> load_provided(Context& context,
                                                              const std::string& asset) {
     Progress progress(context, context.say("asking the ledger", "正在查询账本"));
     SANQUAN_TRY_ASSIGN(const auto provisions,
-                       trade::load_list(ledger, "/v1/provisions?side=provider&limit=100",
+                       trade::load_list(ledger, api::ListProvisions().side("provider").limit(100),
                                         &api::ProvisionPage::provisions, trade::kEveryPage));
     auto reported = trade::load_reported_downloads(ledger, *trade::make_seller_link());
     if (!reported && !provisions.empty()) {
@@ -56,7 +57,7 @@ Result<std::map<std::string, ProvidedDataset>> load_provided(Context& context,
         ProvidedDataset& one = datasets[code];
         one.provision = provision;
         SANQUAN_TRY_ASSIGN(one.holders,
-                           trade::load_list(ledger, "/v1/assets/" + code + "/holders?limit=200",
+                           trade::load_list(ledger, api::ListDataHolders(code).limit(200),
                                             &api::DataHolderPage::holders, trade::kEveryPage));
         if (!provision.path().empty()) {
             SANQUAN_TRY_ASSIGN(one.address, trade::load_open_address(context, ledger, code));
@@ -67,7 +68,7 @@ Result<std::map<std::string, ProvidedDataset>> load_provided(Context& context,
     }
     SANQUAN_TRY_ASSIGN(
         const auto applications,
-        trade::load_list(ledger, "/v1/applications?side=provider&limit=100",
+        trade::load_list(ledger, api::ListDataApplications().side("provider").limit(100),
                          &api::DataApplicationPage::applications, trade::kEveryPage));
     for (const auto& application : applications) {
         if (const auto found = datasets.find(application.asset()); found != datasets.end()) {
@@ -171,7 +172,7 @@ std::string provided_details(const Context& context, const ProvidedDataset& one)
 
 Status list_received(Context& context, trade::Ledger& ledger, const std::string& as) {
     SANQUAN_TRY_ASSIGN(const auto provisions,
-                       trade::load_list(ledger, "/v1/provisions?side=recipient&limit=100",
+                       trade::load_list(ledger, api::ListProvisions().side("recipient").limit(100),
                                         &api::ProvisionPage::provisions, trade::kEveryPage));
     boost::json::array all;
     for (const auto& provision : provisions) {

@@ -7,6 +7,7 @@
 #include <set>
 #include <utility>
 
+#include "client/api/requests.h"
 #include "client/cli/provide/commands.h"
 #include "client/cli/provide/provision_text.h"
 #include "client/cli/sell/hosted_sales.h"
@@ -37,8 +38,9 @@ namespace {
 Result<std::string> recipient_office(Context& context, trade::Ledger& ledger,
                                      const std::string& name) {
     SANQUAN_TRY_ASSIGN(const std::string id, organisation_named(context, name));
-    SANQUAN_TRY_ASSIGN(const auto entries, trade::load_list(ledger, "/v1/organisations?limit=500",
-                                                            &api::OrganisationPage::organisations));
+    SANQUAN_TRY_ASSIGN(const auto entries,
+                       trade::load_list(ledger, api::ListOrganisations().limit(500),
+                                        &api::OrganisationPage::organisations));
     std::vector<std::string> found;
     for (const auto& entry : entries) {
         const auto record = entry.organisation();
@@ -109,7 +111,7 @@ Result<trade::SaleOptions> provision_options(Context& context, const trade::Sell
 Status warn_of_closed_rows(Context& context, trade::Ledger& ledger, const std::string& as,
                            const std::vector<imports::ClosedRow>& rows) {
     SANQUAN_TRY_ASSIGN(const auto provisions,
-                       trade::load_list(ledger, "/v1/provisions?side=provider&limit=100",
+                       trade::load_list(ledger, api::ListProvisions().side("provider").limit(100),
                                         &api::ProvisionPage::provisions, trade::kEveryPage));
     std::map<std::string, std::string> places;
     for (const imports::ClosedRow& row : rows) {
@@ -321,8 +323,7 @@ Status provide_files(Context& context, const trade::SellerLedger& own, trade::Se
         SANQUAN_TRY_ASSIGN(const std::string id, organisation_named(context, owner));
         party.also.insert(id);
     }
-    SANQUAN_TRY_ASSIGN(const auto service,
-                       api::ServiceAnswer::read(ledger.get("/v1/services/" + party.id)));
+    SANQUAN_TRY_ASSIGN(const auto service, api::get_service(ledger, party.id));
     const auto hosted = service.hosted_assets();
     party.hosted = {hosted.begin(), hosted.end()};
     party.host = service.host();

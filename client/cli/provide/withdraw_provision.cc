@@ -8,6 +8,7 @@
 #include <utility>
 #include <vector>
 
+#include "client/api/requests.h"
 #include "client/cli/provide/commands.h"
 #include "client/cli/shell/confirm.h"
 #include "client/cli/shell/receipt_text.h"
@@ -79,9 +80,7 @@ class ProvisionEnding {
             batches_.emplace_back();
         }
         batches_.back().insert(batches_.back().end(), operations.begin(), operations.end());
-        SANQUAN_TRY_ASSIGN(const auto answer,
-                           api::ProvisionAnswer::read(ledger_.get(
-                               "/v1/assets/" + client::percent_encode(asset) + "/provision")));
+        SANQUAN_TRY_ASSIGN(const auto answer, api::get_provision(ledger_, asset));
         if (const auto provision = answer.provision();
             provision.has_ending() &&
             (party.empty() || party == provision.entrusting().platform())) {

@@ -37,9 +37,6 @@ std::vector<std::string> income_sentences(const Context& context, const api::Sal
 // The whole answer: the terms to name, and then those sentences.
 std::string sale_text(const Context& context, const api::SaleTerms& sale);
 
-// The target that answers one proposal, or with an empty id all of them.
-std::string proposal_target(const std::string& id);
-
 // An entry of /v1/records: who proposes what and why, the exact terms, and the votes so far.
 std::string proposal_text(const Context& context, const api::RecordEntry& entry,
                           std::size_t indent);

@@ -6,6 +6,7 @@
 #include <filesystem>
 #include <set>
 
+#include "client/api/requests.h"
 #include "client/cli/queries/known_salts.h"
 #include "client/cli/shell/record_text.h"
 #include "client/support/answer.h"
@@ -77,9 +78,7 @@ class AssetFinder {
                                   : id.starts_with("G-") ? "grant/"
                                                          : "";
         if (!table.empty()) {
-            SANQUAN_TRY_ASSIGN(const auto answer,
-                               api::RecordPage::read(ledger_.get(
-                                   "/v1/records?key=" + client::percent_encode(table + id))));
+            SANQUAN_TRY_ASSIGN(const auto answer, api::list_records(ledger_, table + id));
             for (const api::RecordEntry& found : answer.records()) {
                 assets_.insert(member_text(found.record().json(), "asset"));
             }
@@ -92,13 +91,13 @@ class AssetFinder {
     // Titles come first and deliveries next, because anybody can register somebody else's digest.
     Status by_digest(const std::string& digest) {
         fingerprint = digest;
-        auto found = api::ContentMatches::read(get_page(ledger_, "/v1/contents/" + digest));
+        auto found = api::get_content(patient(ledger_), digest);
         if (!found && found.error().code != Code::kNotFound) {  // older nodes lack the route
             return tl::unexpected(found.error());
         }
         const bool has_match = found && !found->matches().empty();
         if (is_member_ && !(has_match && found->matches()[0].standing() == "original")) {
-            PageWalk orders{"/v1/market/orders?delivered=" + digest + "&", SIZE_MAX};
+            PageWalk orders{api::ListOrders().delivered(digest).target(), SIZE_MAX};
             SANQUAN_TRY(walk_pages(context_, ledger_, orders, &api::OrderPage::orders,
                                    [&](const auto& order) { assets_.insert(order.asset()); }));
         }
@@ -116,7 +115,7 @@ class AssetFinder {
                 content = *found;
             }
         }
-        PageWalk assets{"/v1/assets?content=" + digest + "&", SIZE_MAX};
+        PageWalk assets{api::ListAssets().content(digest).target(), SIZE_MAX};
         return assets_.empty() && (!found || found->left_off())
                    ? walk_pages(context_, ledger_, assets, &api::AssetPage::assets,
                                 [&](const auto& asset) { assets_.insert(asset.code()); })
@@ -147,8 +146,8 @@ class AssetFinder {
                                        : decoded_record(fact.key, fact.value);
         if (const json::object* record = proven.if_object()) {
             SANQUAN_TRY(by_id(member_text(*record, "asset")));
-            for (const json::object& result : member_objects(*record, "results")) {
-                SANQUAN_TRY(by_id(member_text(result, "subject")));
+            for (const auto& result : api::Receipt(api::Part::unchecked(*record)).results()) {
+                SANQUAN_TRY(by_id(result.subject()));
             }
         }
         const std::string rest = fact.key.substr(fact.key.find('/') + 1);

@@ -6,6 +6,7 @@
 #include <utility>
 #include <vector>
 
+#include "client/api/requests.h"
 #include "client/cli/queries/edition_text.h"
 #include "client/support/pages.h"
 #include "client/support/reader.h"
@@ -23,15 +24,7 @@ struct EditionQueryFlags {
     std::uint32_t limit = 30;
     std::uint32_t before = 0;
     bool all = false;
-
-    [[nodiscard]] std::string licence_query() const {
-        return order.empty() ? order : "order=" + client::percent_encode(order) + '&';
-    }
 };
-
-std::string editions_target(const std::string& asset) {
-    return "/v1/assets/" + client::percent_encode(asset) + "/editions";
-}
 
 struct EditionList {
     api::Series series;
@@ -42,17 +35,18 @@ struct EditionList {
 Result<EditionList> load_newest_editions(Context& context, const EditionQueryFlags& flags) {
     SANQUAN_TRY_ASSIGN(auto ledger, open_ledger(context, flags.as));
     Progress progress(context, context.say("reading the editions", "正在读取版次"));
-    const std::string target =
-        fmt::format("{0}?{1}newest=true&limit={2}", editions_target(flags.asset),
-                    flags.licence_query(), flags.all ? kEditionPageMax : flags.limit);
+    auto request = api::ListEditions(flags.asset)
+                       .order(flags.order)
+                       .newest(true)
+                       .limit(flags.all ? kEditionPageMax : flags.limit);
     EditionList list;
     list.before = flags.before;
     do {
         const std::uint64_t asked = list.before;
-        SANQUAN_TRY_ASSIGN(
-            const auto page,
-            api::EditionPage::read(get_page(
-                ledger, asked == 0 ? target : fmt::format("{0}&before={1}", target, asked))));
+        if (asked != 0) {
+            request.before(asked);
+        }
+        SANQUAN_TRY_ASSIGN(const auto page, request.get(patient(ledger)));
         list.series = page.series();
         list.editions.insert(list.editions.end(), page.editions().begin(), page.editions().end());
         list.before = page.next_before();
@@ -86,21 +80,14 @@ Status print_editions(Context& context, const EditionQueryFlags& flags) {
 
 Status print_edition(Context& context, const EditionQueryFlags& flags) {
     SANQUAN_TRY_ASSIGN(auto ledger, open_ledger(context, flags.as));
-    SANQUAN_TRY_ASSIGN(const auto answer, load_edition_answer(ledger, flags.asset, flags.number,
-                                                              flags.licence_query()));
+    SANQUAN_TRY_ASSIGN(
+        const auto answer,
+        api::GetEdition(flags.asset, flags.number).order(flags.order).get(patient(ledger)));
     show(context, answer.json(), context.json ? "" : edition_page(context, answer.edition()));
     return {};
 }
 
 }  // namespace
-
-Result<api::EditionAnswer> load_edition_answer(client::LedgerClient& ledger,
-                                               const std::string& asset, std::uint32_t number,
-                                               const std::string& query) {
-    return api::EditionAnswer::read(
-        get_page(ledger, fmt::format("{0}/{1}{2}{3}", editions_target(asset), number,
-                                     query.empty() ? "" : "?", query)));
-}
 
 void add_edition_queries(Subcommand& group, Context& context) {
     const auto flags = std::make_shared<EditionQueryFlags>();

@@ -6,6 +6,7 @@
 #include <iostream>
 
 #include "client/api/answers.h"
+#include "client/api/requests.h"
 #include "client/cli/queries/commands.h"
 #include "client/cli/shell/command.h"
 #include "client/support/answer.h"
@@ -48,34 +49,32 @@ std::string default_export_portal(const Context& context, client::LedgerClient& 
     if (site.empty()) {
         return {};
     }
-    const auto hosts = api::HostPage::read(get_page(ledger, "/v1/hosts"));
+    const auto hosts = api::list_hosts(patient(ledger));
     const bool has_portal = hosts && std::ranges::any_of(hosts->hosts(), [](const auto& host) {
                                 return !host.portal().empty();
                             });
-    return !has_portal &&
-                   get_page(ledger, "/v1/catalogue?limit=1&portal=" + client::percent_encode(site))
-               ? site
-               : "";
+    return !has_portal && api::GetCatalogue().limit(1).portal(site).get_json(patient(ledger)) ? site
+                                                                                              : "";
 }
 
 // Writes one dataset per line, so that two exports compare well, and returns their number.
 Result<std::size_t> write_catalogue(Context& context, const ExportFlags& flags, std::ostream& out) {
     SANQUAN_TRY_ASSIGN(auto ledger, open_ledger(context, flags.as));
     SANQUAN_TRY_ASSIGN(const std::string sector, context.directory().sector_code(flags.sector));
-    const auto part = [](const char* name, const std::string& value) {
-        return value.empty() ? "" : name + client::percent_encode(value);
-    };
     const std::string portal =
         flags.portal.empty() ? default_export_portal(context, ledger) : flags.portal;
-    const std::string target = "/v1/catalogue?limit=500&format=" + flags.format +
-                               part("&catalogue=", flags.catalogue) + part("&sector=", sector) +
-                               part("&portal=", portal);
+    auto request = api::GetCatalogue()
+                       .limit(500)
+                       .format(flags.format)
+                       .catalogue(flags.catalogue)
+                       .sector(sector)
+                       .portal(portal);
     const std::string list = flags.format == "dcat-us" ? "dataset" : "dcat:dataset";
     Progress progress(context, context.say("exporting datasets", "正在导出数据集"));
     std::size_t count = 0;
     std::string cursor;
     do {
-        SANQUAN_TRY_ASSIGN(const auto page, get_page(ledger, target + part("&cursor=", cursor)));
+        SANQUAN_TRY_ASSIGN(const auto page, request.cursor(cursor).get_json(patient(ledger)));
         out << (cursor.empty() ? document_opening(page, list) : "");
         for (const json::object& dataset : member_objects(page, list)) {
             out << (count++ == 0 ? "" : ",") << (context.json && flags.out.empty() ? "" : "\n")

@@ -5,6 +5,7 @@
 #include <memory>
 
 #include "client/api/answers.h"
+#include "client/api/requests.h"
 #include "client/cli/queries/answer_text.h"
 #include "client/cli/queries/commands.h"
 #include "client/cli/shell/record_text.h"
@@ -46,7 +47,7 @@ std::string voting_lines(const Context& context, const std::string& id, const st
 Status show_proposals(Context& context, const ProposalFlags& flags) {
     SANQUAN_TRY_ASSIGN(auto ledger, open_ledger(context, flags.as));
     std::size_t shown = 0;
-    PageWalk walk{proposal_target(flags.id) + "&", SIZE_MAX};
+    PageWalk walk{api::ListRecords("proposal/" + flags.id).target(), SIZE_MAX};
     SANQUAN_TRY(walk_pages(
         context, ledger, walk, &api::RecordPage::records, [&](const api::RecordEntry& entry) {
             const bool is_open = takes_votes(context, entry);
@@ -69,10 +70,6 @@ Status show_proposals(Context& context, const ProposalFlags& flags) {
 }
 
 }  // namespace
-
-std::string proposal_target(const std::string& id) {
-    return "/v1/records?key=" + client::percent_encode("proposal/" + id);
-}
 
 std::string proposal_text(const Context& context, const api::RecordEntry& entry,
                           std::size_t indent) {

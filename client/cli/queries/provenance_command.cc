@@ -5,6 +5,7 @@
 #include <iostream>
 
 #include "client/api/answers.h"
+#include "client/api/requests.h"
 #include "client/cli/queries/asset_finder.h"
 #include "client/cli/queries/commands.h"
 #include "client/cli/queries/provenance_graph.h"
@@ -23,10 +24,8 @@ Status show_provenance(Context& context, const std::string& subject, const std::
     SANQUAN_TRY_ASSIGN(const FoundAsset found,
                        find_meant_asset(context, ledger, subject, !as.empty()));
     const std::string& code = found.code;
-    SANQUAN_TRY_ASSIGN(
-        const auto answer,
-        api::Provenance::read(get_indexed_page(
-            context, ledger, "/v1/assets/" + client::percent_encode(code) + "/provenance")));
+    SANQUAN_TRY_ASSIGN(const auto answer, api::Provenance::read(get_indexed_page(
+                                              context, ledger, api::GetProvenance(code).target())));
     SANQUAN_TRY_ASSIGN(const auto graph, make_provenance_graph(answer));
     if (answer.has_history_lost()) {
         context.warn(
@@ -53,7 +52,7 @@ Status show_provenance(Context& context, const std::string& subject, const std::
         // An older node has no `trades` for the tree, but its `payments` are worth showing.
         std::cout << (is_older_node ? record_text(context, answer.json(), 0)
                                     : provenance_tree(context, graph));
-        const auto trace = api::Trace::read(get_page(ledger, "/v1/assets/" + code + "/trace"));
+        const auto trace = api::get_trace(patient(ledger), code);
         if (trace) {
             std::cout << trace_holders_text(context, *trace, SIZE_MAX);
         } else if (trace.error().code != Code::kNotFound) {  // older nodes lack the route

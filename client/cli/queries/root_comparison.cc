@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "client/api/answers.h"
+#include "client/api/requests.h"
 #include "client/cli/shell/command.h"
 #include "client/support/visible.h"
 #include "ledger/codec/strict_json.h"
@@ -26,7 +27,7 @@ RootsByHeight roots_of(const NodeState& state, const std::set<std::uint64_t>& he
     client::HttpClient http(state.address);
     for (auto height = heights.begin(); *height < state.height; ++height) {
         client::HttpRequest request;
-        request.target = "/v1/headers/" + std::to_string(*height + 1);  // it has its parent's root
+        request.target = api::GetHeader(*height + 1).target();  // it has its parent's root
         const auto response = http.request(request, kHeaderTimeout);
         if (!response) {
             break;

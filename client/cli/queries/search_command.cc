@@ -4,6 +4,8 @@
 #include <map>
 
 #include "client/api/answers.h"
+#include "client/api/request.h"
+#include "client/api/requests.h"
 #include "client/cli/queries/commands.h"
 #include "client/cli/shell/command.h"
 #include "client/cli/shell/record_text.h"
@@ -55,17 +57,16 @@ Result<std::string> search_target(Context& context, const SearchFlags& flags) {
     SANQUAN_TRY_ASSIGN(filters["sector"], context.directory().sector_code(filters["sector"]));
     SANQUAN_TRY_ASSIGN(filters["region"], context.directory().region_code(filters["region"]));
     SANQUAN_TRY_ASSIGN(filters["owner"], organisation_named(context, filters["owner"]));
-    std::string target = "/v1/assets?q=";
+    std::string words;
     for (const std::string& word : flags.words) {
-        target += client::percent_encode(word + ' ');
+        words += word + ' ';
     }
+    api::ListAssets request;
+    request.require("q", words);  // even an empty q makes the list a search
     for (const auto& [name, value] : filters) {
-        if (!value.empty()) {
-            target.append("&").append(name).append("=").append(client::percent_encode(value));
-        }
+        request.set(name, value);
     }
-    return target + (flags.counts ? "&facets=true" : "") +
-           "&limit=" + std::to_string(flags.all ? 500 : flags.limit);
+    return request.facets(flags.counts).limit(flags.all ? 500 : flags.limit).target();
 }
 
 Result<api::AssetPage> get_hits(const Context& context, client::LedgerClient& ledger,
@@ -116,8 +117,8 @@ Status search_assets(Context& context, const SearchFlags& flags) {
     std::string cursor = flags.cursor;
     api::AssetPage page;
     do {
-        const std::string from = cursor.empty() ? "" : "&cursor=" + client::percent_encode(cursor);
-        SANQUAN_TRY_ASSIGN(page, get_hits(context, ledger, target + from));
+        SANQUAN_TRY_ASSIGN(
+            page, get_hits(context, ledger, api::with_parameter(target, "cursor", cursor)));
         if (flags.counts) {
             json::object counts = page.json();
             counts.erase("assets");

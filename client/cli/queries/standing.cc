@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "client/api/requests.h"
 #include "client/support/pages.h"
 #include "client/support/reader.h"
 #include "client/support/shell_word.h"
@@ -32,7 +33,8 @@ Result<std::vector<std::string>> load_office_holders(Context& context, wire::Rol
         }
         return {};
     };
-    SANQUAN_TRY_ASSIGN(const Bytes file, ledger.get_file("/v1/genesis?format=binary"));
+    SANQUAN_TRY_ASSIGN(const Bytes file,
+                       ledger.get_file(api::GetGenesis().format("binary").target()));
     SANQUAN_TRY_ASSIGN(const auto genesis, decode_genesis(file));
     for (const auto& held : genesis.message.roles()) {
         SANQUAN_TRY(held.role() == office ? consider(held.organisation()) : Status());
@@ -56,13 +58,12 @@ bool ApplicantStanding::holds(wire::Role role, TimeMs now) const {
 Result<ApplicantStanding> load_standing(client::LedgerClient& ledger, const std::string& id,
                                         TimeMs now) {
     ApplicantStanding standing;
-    const auto entry = get_page(ledger, "/v1/organisations/" + client::percent_encode(id));
+    const auto entry = api::get_organisation(patient(ledger), id);
     if (!entry && entry.error().code == Code::kNotFound) {
         return standing;
     }
-    SANQUAN_TRY_ASSIGN(standing.entry, api::Organisation::read(entry));
-    const auto unconfirmed =
-        get_page(ledger, "/v1/records?key=" + client::percent_encode(keys::unconfirmed(id)));
+    SANQUAN_TRY_ASSIGN(standing.entry, entry);
+    const auto unconfirmed = api::list_records(patient(ledger), keys::unconfirmed(id));
     if (!unconfirmed && unconfirmed.error().code != Code::kNotFound) {
         return tl::unexpected(unconfirmed.error());
     }

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "client/api/requests.h"
 #include "client/cli/shell/fact_text.h"
 #include "client/support/answer.h"
 #include "client/support/directory.h"
@@ -79,7 +80,7 @@ Result<std::vector<api::AssetSteps>> load_cases(const Context& context,
                                                 client::LedgerClient& ledger,
                                                 const std::string& part, std::size_t wanted) {
     std::vector<api::AssetSteps> cases;
-    PageWalk walk{"/v1/steps?part=" + part + '&', wanted};
+    PageWalk walk{api::ListCases().part(part).target(), wanted};
     SANQUAN_TRY(walk_pages(context, ledger, walk, &api::CasePage::cases,
                            [&](const auto& one) { cases.push_back(one); }));
     return cases;
@@ -103,10 +104,11 @@ std::vector<api::SaleStep> open_steps(const api::AssetSteps& way) {
 }
 
 std::string step_refusal_text(const Context& context, const json::object& refusal) {
-    const auto code = find_code(member_text(refusal, "code"));
+    const api::SaleStepRefusal said(api::Part::unchecked(refusal));
+    const auto code = find_code(said.code());
     std::string text =
-        "    " + paint(context, 'r', visible(member_text(refusal, "code"))) + ": " +
-        refusal_sentence(context, refusal, visible(member_text(refusal, context.say("en", "zh")))) +
+        "    " + paint(context, 'r', visible(said.code())) + ": " +
+        refusal_sentence(context, refusal, visible(context.chinese ? said.zh() : said.en())) +
         '\n' + fact_lines(context, refusal, "facts", kStepFactIndent);
     if (const auto wanted = fact_lines(context, refusal, "would_pass", kStepFactIndent);
         !wanted.empty()) {
@@ -147,8 +149,7 @@ std::string steps_text(Context& context, const api::AssetSteps& way) {
 
 std::string load_asset_steps_text(Context& context, client::LedgerClient& ledger,
                                   const std::string& asset) {
-    const auto way =
-        api::AssetSteps::read(ledger.get("/v1/assets/" + client::percent_encode(asset) + "/steps"));
+    const auto way = api::get_steps(ledger, asset);
     const std::string steps = way ? steps_text(context, *way) : "";
     return steps.empty()
                ? steps

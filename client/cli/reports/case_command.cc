@@ -1,17 +1,19 @@
-#include "client/cli/reports/case_command.h"
-
+// `sanquan case`: opens, lists, shows, hands over, closes and saves a supervisor's cases.
 #include <algorithm>
 #include <map>
 #include <memory>
 #include <set>
 #include <utility>
 
+#include "client/api/reports.h"
+#include "client/api/request.h"
+#include "client/api/requests.h"
 #include "client/cli/proofs/case_file.h"
 #include "client/cli/reports/case_reasons.h"
+#include "client/cli/reports/commands.h"
 #include "client/cli/reports/table_query.h"
 #include "client/cli/shell/confirm.h"
 #include "client/support/aliases.h"
-#include "client/support/answer.h"
 #include "client/support/directory.h"
 #include "client/support/patience.h"
 #include "client/support/reader.h"
@@ -87,32 +89,30 @@ class CaseCommand {
             list.append(list.empty() ? "" : " ").append(row);
         }
         SANQUAN_TRY_ASSIGN(const auto sent, sign(terms));
-        return print(fmt::format("{}.{}.0.0-0", member_number(sent.answer, "receipt.height"),
-                                 member_number(sent.answer, "receipt.index")));
+        const auto receipt = api::Outcome(api::Part::unchecked(sent.answer)).receipt();
+        return print(fmt::format("{}.{}.0.0-0", receipt.height(), receipt.index()));
     }
 
     Status list() {
-        SANQUAN_TRY_ASSIGN(const auto query, filter_query());
+        api::ListAlertCases request;
+        SANQUAN_TRY(set_filters(request.limit(500)));
         std::vector<std::vector<std::string>> lines{
             {context_.say("case", "案件"), context_.say("time", "时间"),
              context_.say("status", "状态"), context_.say("about", "说明")}};
         boost::json::array cases;
         // An earlier node raises no alerts about deals, and refuses the parameter.
-        const auto probe = load("/v1/alert-cases?limit=1&handed=me&deals=true");
-        const std::string deals =
-            !probe && probe.error().code == Code::kBadRequest ? "" : "&deals=true";
-        SANQUAN_TRY(
-            each_row("/v1/alert-cases?limit=500" + deals + query + context_.say("", "&lang=zh") +
-                         (flags_.only_mine ? "&handed=me" : ""),
-                     "cases", [&](const boost::json::object& row) {
-                         cases.push_back(row);
-                         lines.push_back(
-                             {visible(member_text(row, "id")),
-                              time_text({member_number(row, "time")}, context_.zone),
-                              visible(member_text(row, context_.say("status", "status_zh"))),
-                              visible(member_text(row, context_.say("sentence", "sentence_zh")))});
-                         return true;
-                     }));
+        const auto probe = load(api::ListAlertCases().limit(1).handed("me").deals(true));
+        request.deals(probe || probe.error().code != Code::kBadRequest)
+            .lang(context_.say("", "zh"))
+            .handed(flags_.only_mine ? "me" : "");
+        SANQUAN_TRY(each_row(request, "cases", [&](const api::View& listed) {
+            const api::CaseRow row(listed);
+            cases.push_back(row.json());
+            lines.push_back({visible(row.id()), time_text({row.time()}, context_.zone),
+                             visible(context_.chinese ? row.status_zh() : row.status()),
+                             visible(context_.chinese ? row.sentence_zh() : row.sentence())});
+            return true;
+        }));
         show(context_, {{"cases", cases}},
              cases.empty() ? context_.say("No matching cases are visible to you.\n",
                                           "没有本方可见的相关案件。\n")
@@ -126,17 +126,17 @@ class CaseCommand {
     Status decide() {
         const bool refers = !flags_.receiver.empty();
         SANQUAN_TRY_ASSIGN(const auto answer, load_case(flags_.id));
-        if (member_text(case_rows(answer, "powers").front(), refers ? "hand_over" : "close") !=
-            "yes") {
+        const api::CasePowersRow powers(case_rows(answer, "powers").front());
+        if ((refers ? powers.hand_over() : powers.close()) != "yes") {
             return fail(Code::kForbidden,
                         context_.say("only a supervisor who is no party to the case can do this",
                                      "只有与本案无关的监管机构才能办理"));
         }
-        const auto found = case_rows(answer, "cases").front();
+        const api::CaseRow found(case_rows(answer, "cases").front());
         // The ledger knows a sector's authority only by the sector that the statement names.
-        std::string sector = member_text(found, "sector");
+        std::string sector = found.sector();
         for (const auto& row : case_rows(answer, "trades")) {
-            sector = sector.empty() ? member_text(row, "sector") : sector;
+            sector = sector.empty() ? api::CitedTradeRow(row).sector() : sector;
         }
         if (!flags_.sector.empty()) {
             SANQUAN_TRY_ASSIGN(sector, context_.directory().sector_code(flags_.sector));
@@ -147,7 +147,7 @@ class CaseCommand {
         if (refers) {
             SANQUAN_TRY_ASSIGN(*terms.add_addressees(),
                                organisation_named(context_, flags_.receiver));
-            if (std::ranges::count(member_texts(found, "parties"), terms.addressees(0)) > 0) {
+            if (std::ranges::count(found.parties(), terms.addressees(0)) > 0) {
                 return fail(Code::kBadRequest,
                             context_.say("{0} is a party to the case; choose another authority",
                                          "{0} 是本案当事方，请改选其他部门", flags_.receiver));
@@ -175,7 +175,7 @@ class CaseCommand {
                        {"rows", std::to_string(case_rows(content->answer, "journal").size())}});
         terms.set_evidence(case_digest(chain, page));
         SANQUAN_TRY_ASSIGN(const auto sent, sign(terms));
-        SANQUAN_TRY_ASSIGN(const Bytes seal, prove("state?key=" + keys::statement(sent.subject)));
+        SANQUAN_TRY_ASSIGN(const Bytes seal, prove_state(keys::statement(sent.subject)));
         page += case_seal_line(seal);
         SANQUAN_TRY_ASSIGN(auto verified, verify_case_file(context_, page, check));
         const std::string file = flags_.out.empty() ? "case-" + flags_.id + ".html" : flags_.out;
@@ -223,21 +223,18 @@ class CaseCommand {
     }
 
     // The reader prefers the supervisor's own audit node, but only the sender is sure to see what it has just signed.
-    Result<api::Tables> load(const std::string& target) {
+    Result<api::Tables> load(api::Request request) {
         Progress progress(context_, context_.say("waiting for the node", "正在等待节点"));
-        return api::Tables::read(
-            ask_patiently([&] { return has_signed_ ? ledger_.get(target) : reader_.get(target); },
-                          Patience(progress, kCasePatience)));
+        return api::Tables::read(request.get_json([&](const std::string& target) {
+            return ask_patiently(
+                [&] { return has_signed_ ? ledger_.get(target) : reader_.get(target); },
+                Patience(progress, kCasePatience));
+        }));
     }
 
     Result<api::Tables> load_case(const std::string& id) {
         // With lang=zh, the answer has both languages.
-        const std::string target = "/v1/alert-cases/" + client::percent_encode(id) + "?lang=zh";
-        auto loaded = load(target + "&deals=true");
-        if (!loaded && loaded.error().code == Code::kBadRequest) {  // earlier nodes lack `deals`
-            loaded = load(target);
-        }
-        SANQUAN_TRY_ASSIGN(auto answer, std::move(loaded));
+        SANQUAN_TRY_ASSIGN(auto answer, load(api::GetAlertCase(id).lang("zh")));
         if (case_rows(answer, "cases").empty() || case_rows(answer, "powers").empty()) {
             return fail(Code::kBadAnswer, "the answer holds no case");
         }
@@ -277,12 +274,11 @@ class CaseCommand {
         return file.string();
     }
 
-    Status each_row(const std::string& target, const char* name,
-                    const std::function<bool(const boost::json::object&)>& visit) {
+    Status each_row(api::Request request, const char* name,
+                    const std::function<bool(const api::View&)>& visit) {
         for (std::string cursor;;) {
-            SANQUAN_TRY_ASSIGN(
-                const auto page,
-                load(target + (cursor.empty() ? "" : "&cursor=" + client::percent_encode(cursor))));
+            request.set("cursor", cursor);
+            SANQUAN_TRY_ASSIGN(const auto page, load(request));
             if (!std::ranges::all_of(case_rows(page, name), visit) || page.next_cursor().empty()) {
                 return {};
             }
@@ -293,24 +289,27 @@ class CaseCommand {
         }
     }
 
-    Result<std::string> filter_query() {
-        std::string query;
+    // Returns whether the user gave any filter.
+    Result<bool> set_filters(api::Request& request) {
+        bool is_filtered = false;
         for (const auto& [name, text] : flags_.filter) {
             if (!text.empty()) {
                 SANQUAN_TRY_ASSIGN(const auto value,
                                    parameter_value(context_, reader_, name, text));
-                query += fmt::format("&{}={}", name, client::percent_encode(value));
+                request.require(name, value);
+                is_filtered = true;
             }
         }
-        return query;
+        return is_filtered;
     }
 
     Result<std::set<std::string>> select_rows() {
         std::set<std::string> rows;
-        SANQUAN_TRY_ASSIGN(const auto query, filter_query());
-        if (!query.empty()) {
-            SANQUAN_TRY(each_row("/v1/journal?limit=1000" + query, "journal", [&](const auto& row) {
-                rows.insert(member_text(row, "id"));
+        api::GetJournal filtered;
+        SANQUAN_TRY_ASSIGN(const bool is_filtered, set_filters(filtered.limit(1'000)));
+        if (is_filtered) {
+            SANQUAN_TRY(each_row(filtered, "journal", [&](const auto& row) {
+                rows.insert(api::CitedRow(row).id());
                 return rows.size() <= kOpenedRowsMax;
             }));
         }
@@ -318,17 +317,19 @@ class CaseCommand {
         for (const std::string& id : flags_.rows) {
             if (id.find('-') != std::string::npos) {
                 SANQUAN_TRY_ASSIGN(const auto other, load_case(id));
-                const auto cited = member_texts(case_rows(other, "cases").front(), "rows");
+                const auto cited = api::CaseRow(case_rows(other, "cases").front()).rows();
                 rows.insert(cited.begin(), cited.end());
                 continue;
             }
             if (!known.contains(id) && id.find_first_not_of("0123456789.") == std::string::npos) {
-                SANQUAN_TRY(each_row(fmt::format("/v1/journal?limit=1000&from={0}&to={0}",
-                                                 id.substr(0, id.find('.'))),
-                                     "journal", [&](const auto& row) {
-                                         known.insert(member_text(row, "id"));
-                                         return true;
-                                     }));
+                const std::string height = id.substr(0, id.find('.'));
+                auto block = api::GetJournal().limit(1'000);
+                block.require("from", height);
+                block.require("to", height);
+                SANQUAN_TRY(each_row(block, "journal", [&](const auto& row) {
+                    known.insert(api::CitedRow(row).id());
+                    return true;
+                }));
             }
             if (!known.contains(id)) {
                 return fail(Code::kNotFound,
@@ -341,10 +342,10 @@ class CaseCommand {
     }
 
     // A node that lags has not sealed the receipt yet, or still proves that the record is absent.
-    Result<Bytes> prove(const std::string& what) {
+    Result<Bytes> prove(const api::Request& request, bool must_be_held = false) {
         for (const Poll poll(kCasePatience);;) {
-            auto voucher = ask_patiently([&] { return reader_.get_file("/v1/proofs/" + what); });
-            if (voucher && what.starts_with("state")) {
+            auto voucher = ask_patiently([&] { return reader_.get_file(request.target()); });
+            if (voucher && must_be_held) {
                 SANQUAN_TRY_ASSIGN(const auto fact,
                                    verify_voucher(ledger_.member().chain.id, *voucher));
                 if (fact.kind != FactKind::kHeld) {
@@ -357,25 +358,27 @@ class CaseCommand {
         }
     }
 
+    Result<Bytes> prove_state(const Bytes& key) {
+        return prove(api::ProveState(key), /*must_be_held=*/true);
+    }
+
     Result<CaseContent> gather() {
         CaseContent content;
         SANQUAN_TRY_ASSIGN(content.answer, load_with_reasons(flags_.id));
-        SANQUAN_TRY_ASSIGN(content.signer,
-                           prove("state?key=" + keys::organisation(ledger_.member().id)));
+        SANQUAN_TRY_ASSIGN(content.signer, prove_state(keys::organisation(ledger_.member().id)));
         Progress progress(context_, context_.say("proofs fetched", "已获取证明"));
         std::set<std::string> enclosed;
-        for (const auto& row : case_rows(content.answer, "journal")) {
-            const std::string id = member_text(row, "id");
-            if (const auto sent = member_text(row, "transaction"); enclosed.insert(sent).second) {
-                SANQUAN_TRY_ASSIGN(content.receipts.emplace_back(),
-                                   prove("receipt/" + client::percent_encode(sent)));
+        for (const auto& row : api::ListOfCitedRow(case_rows(content.answer, "journal"))) {
+            const std::string id = row.id();
+            if (const auto sent = row.transaction(); enclosed.insert(sent).second) {
+                SANQUAN_TRY_ASSIGN(content.receipts.emplace_back(), prove(api::ProveReceipt(sent)));
             }
             progress.update(std::to_string(enclosed.size()));
-            const std::string kind = member_text(row, "kind");
+            const std::string kind = row.kind();
             if (kind != "sale" && kind != "settlement" && kind != "paid-use") {
                 continue;
             }
-            const auto voucher = prove("trade?id=" + client::percent_encode(id));
+            const auto voucher = prove(api::ProveTrade().id(id));
             if (!voucher && (voucher.error().code == Code::kUnsupported ||
                              voucher.error().code == Code::kNotFound)) {
                 continue;  // the file says that this row has only its receipt

@@ -7,6 +7,7 @@
 #include <utility>
 #include <vector>
 
+#include "client/api/reports.h"
 #include "client/cli/proofs/case_file.h"
 #include "client/support/answer.h"
 #include "client/support/read_file.h"
@@ -23,10 +24,12 @@ constexpr std::size_t kReasonSaltBytes = 32;
 constexpr std::size_t kCaseReasonBytesMax = 8'000;
 constexpr std::size_t kReasonsFileBytesMax = 2U << 20U;
 
-std::vector<boost::json::object> case_steps(const api::Tables& answer) {
-    auto steps = case_rows(answer, "opening");
-    const auto later = case_rows(answer, "steps");
-    steps.insert(steps.end(), later.begin(), later.end());
+std::vector<api::CaseStepRow> case_steps(const api::Tables& answer) {
+    std::vector<api::CaseStepRow> steps;
+    for (const char* name : {"opening", "steps"}) {
+        const api::ListOfCaseStepRow rows(case_rows(answer, name));
+        steps.insert(steps.end(), rows.begin(), rows.end());
+    }
     return steps;
 }
 
@@ -88,7 +91,7 @@ Status CaseReasons::take(const std::filesystem::path& file, const api::Tables& a
     std::erase_if(reasons, [&](const auto& reason) {
         const std::string digest = digest_of(reason);
         return digest.empty() || std::ranges::none_of(steps, [&](const auto& step) {
-                   return member_text(step, "reason") == digest;
+                   return step.reason() == digest;
                });
     });
     if (reasons.empty()) {
@@ -132,9 +135,9 @@ Result<api::Tables> CaseReasons::reveal(const api::Tables& answer) const {
 Status CaseReasons::write(const std::filesystem::path& file, const api::Tables& revealed) {
     boost::json::array reasons;
     for (const auto& step : case_steps(revealed)) {
-        if (step.contains("reason_salt")) {
-            reasons.push_back({{"salt", member_text(step, "reason_salt")},
-                               {"text", member_text(step, "reason")}});
+        if (step.json().contains("reason_salt")) {
+            reasons.push_back(
+                {{"salt", member_text(step.json(), "reason_salt")}, {"text", step.reason()}});
         }
     }
     std::error_code ignored;
@@ -144,9 +147,8 @@ Status CaseReasons::write(const std::filesystem::path& file, const api::Tables& 
 }
 
 bool CaseReasons::lacks_any(const api::Tables& revealed) {
-    return std::ranges::any_of(case_steps(revealed), [](const auto& step) {
-        return is_salted_reason(member_text(step, "reason"));
-    });
+    return std::ranges::any_of(case_steps(revealed),
+                               [](const auto& step) { return is_salted_reason(step.reason()); });
 }
 
 }  // namespace sanquan::cli

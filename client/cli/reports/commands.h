@@ -5,6 +5,7 @@
 
 namespace sanquan::cli {
 
+void add_case_commands(Subcommand& app, Context& context);
 void add_report_commands(Subcommand& app, Context& context);
 void add_trace_command(Subcommand& app, Context& context);
 

@@ -4,6 +4,7 @@
 #include <memory>
 #include <sstream>
 
+#include "client/api/requests.h"
 #include "client/cli/reports/commands.h"
 #include "client/cli/reports/table_query.h"
 
@@ -51,6 +52,7 @@ enum class Paging : std::uint8_t {
 
 struct ReportCommand {
     const char* name;
+    const char* path;
     const char* english;
     const char* chinese;
     const char* example;
@@ -64,82 +66,95 @@ struct ReportCommand {
 };
 
 constexpr ReportCommand kReportCommands[] = {
-    {"journal", "List everything that happened, in order", "按顺序列出全部业务流水",
-     "--as regulator --day today --order desc --limit 20",
+    {"journal", api::GetJournal::kPath, "List everything that happened, in order",
+     "按顺序列出全部业务流水", "--as regulator --day today --order desc --limit 20",
      "party asset sector kind code reference order", Paging::kLimited,
      "No matching events are visible to you.\n", "没有本方可见的相关流水。\n",
      "time operation code asset subject sender amount reference", "reference subject asset"},
-    {"trades", "List sales, settled orders and paid uses", "列出所有权转让、已结算订单和付费使用",
+    {"trades", api::GetJournal::kPath, "List sales, settled orders and paid uses",
+     "列出所有权转让、已结算订单和付费使用",
      "--as data-exchange --from yesterday --csv > trades.csv", "party asset sector reference order",
      Paging::kLimited, "No matching trades are visible to you.\n", "没有本方可见的相关交易。\n",
      "time kind asset seller buyer amount reference", "reference kind", "trade"},
-    {"deals", "List deals with what was agreed, held, earned and returned",
+    {"deals", api::GetDeals::kPath, "List deals with what was agreed, held, earned and returned",
      "交易台账：成交价、托管、结算和退款", "--as regulator --from -30d --csv > deals.csv",
      "party asset sector table", Paging::kLimited, "No matching deals are visible to you.\n",
      "没有本方可见的相关交易。\n",
      "time deal kind way asset seller buyer payee role source listed agreed promised received held "
      "gross refunded net standing",
      "deal listed way kind standing time gross agreed"},
-    {"refusals", "List refused operations and their reasons", "列出被拒绝的操作及原因",
-     "--as data-exchange --day today", "party asset sector code reference order", Paging::kLimited,
+    {"refusals", api::GetJournal::kPath, "List refused operations and their reasons",
+     "列出被拒绝的操作及原因", "--as data-exchange --day today",
+     "party asset sector code reference order", Paging::kLimited,
      "No matching refusals are visible to you.\n", "没有本方可见的被拒绝操作。\n",
      "time operation code sender asset amount reference transaction",
      "transaction reference amount asset", "refusal"},
-    {"statement", "Show opening balance, movements and closing balance",
+    {"statement", api::GetStatement::kPath, "Show opening balance, movements and closing balance",
      "对账单：期初余额、收支明细和期末余额",
      "--as data-exchange --from 2026-12-01 --csv > statement.csv", "party currency", Paging::kWhole,
      "The account held no money in this period.\n", "该账户在此期间没有资金。\n",
      "time kind counterparty asset reference debit credit balance", "reference asset counterparty"},
-    {"waiting", "List what waits for you, with deadlines and commands",
+    {"waiting", api::GetWaiting::kPath, "List what waits for you, with deadlines and commands",
      "列出本方待办事项、期限和办理命令", "--as data-exchange", "within top", Paging::kTop,
      "Nothing is waiting for you.\n", "暂无待办事项。\n"},
 };
 
 constexpr ReportCommand kReportSubcommands[] = {
-    {"market-day", "Volume, gross and net value, prices, top traders and refusals",
+    {"market-day", api::GetMarketDay::kPath,
+     "Volume, gross and net value, prices, top traders and refusals",
      "市场日报：成交量、总额与净额、价格、排名和拒绝原因", "--as regulator --day yesterday",
      "sector top", Paging::kNone, "No trades in this period.\n", "该时段内没有成交。\n"},
-    {"market-trend", "Volume, gross and net value and prices over time",
+    {"market-trend", api::GetMarketTrend::kPath, "Volume, gross and net value and prices over time",
      "成交量、总额、净额和价格的走势", "--as regulator --from -30d", "sector currency",
      Paging::kNone, "No trades in this period.\n", "该时段内没有成交。\n"},
-    {"alerts", "Suspicious trades and banks' shortfalls (for supervisors)",
-     "交易和存管资金预警（限监管方）", "--as regulator --from yesterday", "rule sector party asset",
-     Paging::kLimited, "No matching alerts.\n", "没有相关预警。\n"},
-    {"pairs", "Rank sellers and buyers by refunds, repeats and prices (for supervisors)",
+    {"alerts", api::GetAlertsReport::kPath,
+     "Suspicious trades and banks' shortfalls (for supervisors)", "交易和存管资金预警（限监管方）",
+     "--as regulator --from yesterday", "rule sector party asset", Paging::kLimited,
+     "No matching alerts.\n", "没有相关预警。\n"},
+    {"pairs", api::GetUnusualPairs::kPath,
+     "Rank sellers and buyers by refunds, repeats and prices (for supervisors)",
      "按退款、重复购买和价格偏离对买卖双方排名（限监管方）", "--as regulator --from -30d",
      "sector party asset currency top", Paging::kTop, "No pair of parties stands out.\n",
      "没有异常的交易关系。\n"},
-    {"catalogue", "Active and real-time datasets against the targets",
-     "有效数据集、实时占比与目标的对比", "--as regulator"},
-    {"platforms", "Live franchised platforms against the target", "在营平台与目标的对比",
+    {"catalogue", api::GetCatalogueReport::kPath,
+     "Active and real-time datasets against the targets", "有效数据集、实时占比与目标的对比",
      "--as regulator"},
-    {"targets", "The policy's targets against the ledger", "政策目标的完成情况", "--as regulator"},
-    {"plan", "Yearly plans and the progress of their tasks", "年度计划及任务进度", "--as regulator",
-     "sector top", Paging::kTop, "There is no plan yet; see `sanquan forms show yearly-plan`.\n",
+    {"platforms", api::GetPlatformsReport::kPath, "Live franchised platforms against the target",
+     "在营平台与目标的对比", "--as regulator"},
+    {"targets", api::GetTargetsReport::kPath, "The policy's targets against the ledger",
+     "政策目标的完成情况", "--as regulator"},
+    {"plan", api::GetPlanReport::kPath, "Yearly plans and the progress of their tasks",
+     "年度计划及任务进度", "--as regulator", "sector top", Paging::kTop,
+     "There is no plan yet; see `sanquan forms show yearly-plan`.\n",
      "尚无年度计划；见 `sanquan forms show yearly-plan`。\n"},
-    {"requests", "Requests for data and their matching listings", "数据需求及匹配的挂牌",
-     "--as data-exchange", "sector top", Paging::kTop,
+    {"requests", api::GetRequestsReport::kPath, "Requests for data and their matching listings",
+     "数据需求及匹配的挂牌", "--as data-exchange", "sector top", Paging::kTop,
      "There are no requests; see `sanquan forms show data-request`.\n",
      "尚无数据需求；见 `sanquan forms show data-request`。\n"},
-    {"disclosure", "Yearly disclosures and fee ceilings of public data",
-     "公共数据的年度披露和收费上限", "--as regulator", "top", Paging::kTop,
-     "Nobody has made a disclosure.\n", "尚无年度披露。\n"},
-    {"complaints", "Orders with a complaint, by seller", "各卖方被投诉的订单", "--as regulator",
-     "sector", Paging::kNone, "You can see no complaints.\n", "没有贵方可查看的投诉。\n"},
-    {"scorecard", "Scores of platforms and sector authorities", "平台公司和行业主管部门考核",
-     "--as regulator --csv > scorecard.csv"},
-    {"due", "What ends soon or is late, and for whom", "各方即将到期或已逾期的事项",
-     "--as regulator --within 7", "party within top", Paging::kTop, "Nothing is due.\n",
-     "没有到期事项。\n"},
-    {"descendants", "An asset's products, their buyers and the owner's income",
+    {"disclosure", api::GetDisclosureReport::kPath,
+     "Yearly disclosures and fee ceilings of public data", "公共数据的年度披露和收费上限",
+     "--as regulator", "top", Paging::kTop, "Nobody has made a disclosure.\n", "尚无年度披露。\n"},
+    {"complaints", api::GetComplaintsReport::kPath, "Orders with a complaint, by seller",
+     "各卖方被投诉的订单", "--as regulator", "sector", Paging::kNone,
+     "You can see no complaints.\n", "没有贵方可查看的投诉。\n"},
+    {"scorecard", api::GetScorecard::kPath, "Scores of platforms and sector authorities",
+     "平台公司和行业主管部门考核", "--as regulator --csv > scorecard.csv"},
+    {"due", api::GetDueReport::kPath, "What ends soon or is late, and for whom",
+     "各方即将到期或已逾期的事项", "--as regulator --within 7", "party within top", Paging::kTop,
+     "Nothing is due.\n", "没有到期事项。\n"},
+    {"descendants", api::GetDescendantsReport::kPath,
+     "An asset's products, their buyers and the owner's income",
      "资产的衍生产品、买方和所有权人收益", "--as regulator --asset 530000S0100000001S", "asset top",
      Paging::kTop},
-    {"money", "Money issued, held and in escrow", "资金的发行、持有和托管情况", "--as regulator",
-     "", Paging::kNone, "No money has been issued.\n", "尚未发行资金。\n"},
-    {"custody", "Where to pay in, registered accounts, payouts and corrections",
+    {"money", api::GetMoneyReport::kPath, "Money issued, held and in escrow",
+     "资金的发行、持有和托管情况", "--as regulator", "", Paging::kNone,
+     "No money has been issued.\n", "尚未发行资金。\n"},
+    {"custody", api::GetCustodyReport::kPath,
+     "Where to pay in, registered accounts, payouts and corrections",
      "存管账户、收款账户、提现和入账更正", "--as data-exchange", "party currency top", Paging::kTop,
      "No bank has opened a custody account.\n", "尚无银行开立存管账户。\n"},
-    {"reconciliation", "The custody account against the ledger's money, and the signed days",
+    {"reconciliation", api::GetReconciliationReport::kPath,
+     "The custody account against the ledger's money, and the signed days",
      "存管账户与账本资金的核对及每日对账结果", "--as regulator", "currency top", Paging::kTop,
      "No bank has opened a custody account.\n", "尚无银行开立存管账户。\n"},
 };
@@ -170,7 +185,7 @@ void add_row_flags(Subcommand& app, const Context& context, const ReportCommand&
             "--wide", [&query] { query.layout.columns.clear(); },
             context.say("Show all columns on the screen", "在屏幕上显示全部列"));
     }
-    if (query.path == "/v1/journal") {
+    if (query.path == api::GetJournal::kPath) {
         app.add_flag_callback(
             "--keys",
             [&query] {
@@ -182,13 +197,13 @@ void add_row_flags(Subcommand& app, const Context& context, const ReportCommand&
             },
             context.say("Show which of your keys signed", "显示由本方哪把密钥签署"));
     }
-    if (query.path == "/v1/deals") {
+    if (query.path == api::GetDeals::kPath) {
         app.add_flag_callback(
             "--products", [&query] { query.typed["products"] = "true"; },
             context.say("With --asset: also the deals of its products",
                         "与 --asset 同用：包括其衍生产品的交易"));
     }
-    if (query.path == "/v1/statement") {
+    if (query.path == api::GetStatement::kPath) {
         app.add_options(
             {{"--details", &query.has_details,
               "Always show gross, fee, tax, shares, net and the order, also in CSV and JSON",
@@ -204,7 +219,7 @@ Status print_account_statement(Context& context, const TableQuery& plain) {
         return print_tables(context, plain);
     }
     TableQuery query = plain;
-    query.path = "/v1/books/statement";
+    query.path = api::GetBooksStatement::kPath;
     if (!query.layout.columns.empty()) {
         query.layout.columns = words_in(
             "time entry counterparty title reference order_reference licence_from licence_until "
@@ -222,9 +237,9 @@ Status print_account_statement(Context& context, const TableQuery& plain) {
 }
 
 void add_report_command(Subcommand& parent, Context& context, const ReportCommand& command,
-                        const std::string& route, const std::string& prefix) {
+                        const std::string& prefix) {
     const auto query = std::make_shared<TableQuery>();
-    query->path = route + (*command.kind == '\0' ? command.name : "journal");
+    query->path = command.path;
     query->typed["kind"] = command.kind;
     query->layout.columns = words_in(command.columns);
     query->layout.spare = words_in(command.spare);
@@ -256,8 +271,8 @@ void add_report_command(Subcommand& parent, Context& context, const ReportComman
         } else if (paging == Paging::kLimited && query->limit == 0) {
             query->limit = is_screen && context.columns > 0 ? kTerminalRows : SIZE_MAX;
         }
-        return query->path == "/v1/statement" ? print_account_statement(context, *query)
-                                              : print_tables(context, *query);
+        return query->path == api::GetStatement::kPath ? print_account_statement(context, *query)
+                                                       : print_tables(context, *query);
     });
 }
 
@@ -265,13 +280,13 @@ void add_report_command(Subcommand& parent, Context& context, const ReportComman
 
 void add_report_commands(Subcommand& app, Context& context) {
     for (const ReportCommand& command : kReportCommands) {
-        add_report_command(app, context, command, "/v1/", "sanquan ");
+        add_report_command(app, context, command, "sanquan ");
     }
     auto* reports = app.add_group(
         "report", "Reports on the market, the catalogue, money and alerts",
         "市场、目录、资金和预警报表", "sanquan report market-day --as regulator --day yesterday");
     for (const ReportCommand& command : kReportSubcommands) {
-        add_report_command(*reports, context, command, "/v1/reports/", "sanquan report ");
+        add_report_command(*reports, context, command, "sanquan report ");
     }
 }
 

@@ -9,6 +9,8 @@
 #include <utility>
 
 #include "client/api/answers.h"
+#include "client/api/request.h"
+#include "client/api/requests.h"
 #include "client/cli/queries/steps_text.h"
 #include "client/cli/reports/alert_text.h"
 #include "client/cli/shell/command.h"
@@ -33,7 +35,7 @@ constexpr std::size_t kCsvOpeningLines = 8;
 
 constexpr auto kStalledMax = std::chrono::seconds(60);
 
-// A node keeps its released tables unless it is asked for more. The command line asks in every format.
+// The words for each default of a request, for when an older node refuses it.
 struct LaterParameter {
     std::string_view path;
     const char* name;
@@ -41,42 +43,36 @@ struct LaterParameter {
     const char* lack_zh;
 };
 
-// The parameters of one route stand oldest first.
 constexpr LaterParameter kLaterParameters[] = {
-    {"/v1/reports/alerts", "custody", "alerts about banks", "存管银行预警"},
-    {"/v1/reports/alerts", "deals", "alerts about deals and editions", "订单和版次预警"},
-    {"/v1/reports/market-day", "net", "refunds and net figures", "退款和净额"},
-    {"/v1/reports/market-trend", "net", "refunds and net figures", "退款和净额"},
-    {"/v1/reports/descendants", "net", "refunds, and each source's own income",
+    {api::GetAlertsReport::kPath, "custody", "alerts about banks", "存管银行预警"},
+    {api::GetAlertsReport::kPath, "deals", "alerts about deals and editions", "订单和版次预警"},
+    {api::GetMarketDay::kPath, "net", "refunds and net figures", "退款和净额"},
+    {api::GetMarketTrend::kPath, "net", "refunds and net figures", "退款和净额"},
+    {api::GetDescendantsReport::kPath, "net", "refunds, and each source's own income",
      "退款及各来源的单独收益"},
-    {"/v1/reports/disclosure", "net", "the ledger's revenue", "账本记载的收入"},
-    {"/v1/reports/targets", "net", "the check for repeated editions", "对重复版次的核查"},
-    {"/v1/reports/targets", "obtainable", "the datasets that can be obtained", "可获取的数据集"},
-    {"/v1/reports/catalogue", "obtainable", "the datasets that can be obtained", "可获取的数据集"},
-    {"/v1/reports/scorecard", "obtainable", "the datasets that can be obtained", "可获取的数据集"},
+    {api::GetDisclosureReport::kPath, "net", "the ledger's revenue", "账本记载的收入"},
+    {api::GetTargetsReport::kPath, "net", "the check for repeated editions", "对重复版次的核查"},
+    {api::GetTargetsReport::kPath, "obtainable", "the datasets that can be obtained",
+     "可获取的数据集"},
+    {api::GetCatalogueReport::kPath, "obtainable", "the datasets that can be obtained",
+     "可获取的数据集"},
+    {api::GetScorecard::kPath, "obtainable", "the datasets that can be obtained", "可获取的数据集"},
 };
 
-std::vector<LaterParameter> later_parameters(const TableQuery& query) {
-    std::vector<LaterParameter> found;
+std::string lack_text(const Context& context, const TableQuery& query,
+                      const std::string& parameter) {
     for (const LaterParameter& one : kLaterParameters) {
-        if (one.path == query.path) {
-            found.push_back(one);
+        if (one.path == query.path && one.name == parameter) {
+            return context.chinese ? one.lack_zh : one.lack;
         }
     }
-    return found;
-}
-
-std::string with_later(std::string target, const std::vector<LaterParameter>& later) {
-    for (const LaterParameter& one : later) {
-        target.append("&").append(one.name).append("=true");
-    }
-    return target;
+    return parameter;
 }
 
 // A question about one rule is about alerts alone.
 bool includes_ranking(const TableQuery& query) {
     const auto rule = query.typed.find("rule");
-    return query.path == "/v1/reports/alerts" &&
+    return query.path == api::GetAlertsReport::kPath &&
            (rule == query.typed.end() || rule->second.empty());
 }
 
@@ -85,7 +81,7 @@ std::string left_out_of_export(const Context& context, const TableQuery& query) 
     if (!query.csv && !context.json) {
         return {};
     }
-    if (query.path == "/v1/statement") {
+    if (query.path == api::GetStatement::kPath) {
         return context.say(
             "This export leaves out each sum's fee, tax and shares; --details adds them.",
             "本导出不含各笔款项的服务费、税款和分成；可用 --details 列出。");
@@ -95,23 +91,23 @@ std::string left_out_of_export(const Context& context, const TableQuery& query) 
             "This export leaves out the ranking of pairs; `sanquan report pairs --csv` has it.",
             "本导出不含异常交易关系排名；可用 `sanquan report pairs --csv` 导出。");
     }
-    if (query.path == "/v1/waiting") {
+    if (query.path == api::GetWaiting::kPath) {
         return context.say(
             "This export leaves out the steps to a sale, open alerts and the cases to approve, and "
             "CSV also the "
             "items' descriptions. The screen shows them.",
             "本导出不含上架步骤、待处理的预警和待审事项，CSV 另不含事项内容；请在屏幕上查看。");
     }
-    return query.csv && query.path == "/v1/reports/due"
+    return query.csv && query.path == api::GetDueReport::kPath
                ? context.say("This export leaves out the items' descriptions; --json has them.",
                              "本导出不含事项内容；可用 --json 查看。")
                : "";
 }
 
 // A mistyped party, asset or sector must not look like a quiet day.
-Result<std::string> known_id(client::LedgerClient& ledger, const std::string& route,
+Result<std::string> known_id(client::LedgerClient& ledger, const api::Request& request,
                              const std::string& id) {
-    const auto record = ledger.get(route + client::percent_encode(id));
+    const auto record = ledger.get(request.target());
     if (!record && record.error().code != Code::kForbidden &&
         record.error().code != Code::kRateLimited) {
         return tl::unexpected(record.error());
@@ -123,7 +119,8 @@ Result<std::string> period_value(Context& context, client::LedgerClient& ledger,
                                  const std::string& name, const std::string& text) {
     if (text.find_first_not_of("0123456789") == std::string::npos) {
         // A number is a height, but 20261201 was meant as a date unless the ledger is that long.
-        if (text.size() == 8 && text.starts_with("20") && !known_id(ledger, "/v1/time/", text)) {
+        if (text.size() == 8 && text.starts_with("20") &&
+            !known_id(ledger, api::GetBlockAtTime(text), text)) {
             return fail(Code::kBadRequest,
                         context.say("{0} is not a known height; write a date as 2026-12-01",
                                     "{0} 不是已知的高度；日期请写作 2026-12-01", text));
@@ -151,37 +148,39 @@ Result<std::string> parameter_value(Context& context, client::LedgerClient& ledg
     }
     if (name == "party") {
         SANQUAN_TRY_ASSIGN(const std::string party, organisation_named(context, text));
-        return known_id(ledger, "/v1/organisations/", party);
+        return known_id(ledger, api::GetOrganisation(party), party);
     }
     if (name == "asset") {
-        return known_id(ledger, "/v1/assets/", text);
+        return known_id(ledger, api::GetAsset(text), text);
     }
     if (name == "sector") {
         SANQUAN_TRY_ASSIGN(const auto code, context.directory().sector_code(text));
-        return known_id(ledger, "/v1/records?key=sector/", code);
+        return known_id(ledger, api::ListRecords("sector/" + code), code);
     }
     return text;
 }
 
 namespace {
 
-Result<std::string> table_target(Context& context, client::LedgerClient& ledger,
-                                 const TableQuery& query) {
-    std::string target = query.path + "?zone=" + client::percent_encode(zone_text(context.zone)) +
-                         context.say("&lang=en", "&lang=zh") + (query.csv ? "&format=csv" : "");
+Result<api::Request> table_request(Context& context, client::LedgerClient& ledger,
+                                   const TableQuery& query) {
+    api::Request request(query.path);
+    request.set("zone", zone_text(context.zone));
+    request.set("lang", context.say("en", "zh"));
+    request.set("format", query.csv ? "csv" : "");
     for (const auto& [name, text] : query.typed) {
         if (!text.empty()) {
             SANQUAN_TRY_ASSIGN(const auto value, parameter_value(context, ledger, name, text));
-            target.append("&").append(name).append("=").append(client::percent_encode(value));
+            request.set(name, value);
         }
     }
-    return target;
+    return request;
 }
 
 Result<client::HttpResponse> load_table_page(const Context& context, client::LedgerClient& ledger,
-                                             const std::string& target) {
+                                             const api::Request& request) {
     Progress progress(context, context.say("waiting for the node", "正在等待节点"));
-    return ask_patiently([&] { return ledger.get_response(target); },
+    return ask_patiently([&] { return ledger.get_response(request.target()); },
                          Patience(progress, kStalledMax));
 }
 
@@ -290,8 +289,8 @@ class PagePrinter {
 // The rows of `waiting` are fixed for programs, so the screen adds the steps to a sale from their own route.
 std::string steps_beside(Context& context, client::LedgerClient& ledger, const TableQuery& query) {
     const auto typed = [&](const char* name) { return query.typed.at(name); };
-    if (query.path != "/v1/waiting" || query.csv || context.json || query.layout.as.empty() ||
-        !(typed("at") + typed("to") + typed("day")).empty()) {
+    if (query.path != api::GetWaiting::kPath || query.csv || context.json ||
+        query.layout.as.empty() || !(typed("at") + typed("to") + typed("day")).empty()) {
         return {};
     }
     std::string text =
@@ -307,7 +306,7 @@ std::string steps_beside(Context& context, client::LedgerClient& ledger, const T
 // The alerts are already printed, so a node that cannot rank only causes a warning.
 std::optional<api::Tables> ranking_beside(Context& context, client::LedgerClient& ledger,
                                           TableQuery query, std::uint64_t height) {
-    query.path = "/v1/reports/pairs";
+    query.path = api::GetUnusualPairs::kPath;
     query.typed["at"] = std::to_string(height);
     std::cout.flush();
     auto pages = load_table_pages(context, ledger, query);
@@ -322,18 +321,17 @@ std::optional<api::Tables> ranking_beside(Context& context, client::LedgerClient
 
 // Returns whether the limit left rows out.
 Result<bool> print_pages(Context& context, client::LedgerClient& ledger, const TableQuery& query,
-                         const std::string& target) {
+                         api::Request request) {
     PagePrinter printer(context, query, steps_beside(context, ledger, query));
     Progress progress(context, context.say("rows written", "已输出行数"));
     std::string cursor;
     do {
-        std::string asked = target;
         if (query.limit > 0) {
-            asked +=
-                "&limit=" + std::to_string(std::min(query.limit - printer.rows(), kTablePageRows));
+            request.set("limit",
+                        std::to_string(std::min(query.limit - printer.rows(), kTablePageRows)));
         }
-        asked += cursor.empty() ? "" : "&cursor=" + client::percent_encode(cursor);
-        auto page = load_table_page(context, ledger, asked);
+        request.set("cursor", cursor);
+        auto page = load_table_page(context, ledger, request);
         if (!page && !cursor.empty()) {
             std::cout << '\n';
             page.error().context += context.say("; the output is incomplete", "；输出不完整");
@@ -377,12 +375,13 @@ void correct_zero_prices(json::object& row, const api::Tables& net) {
 
 // Programs rely on the gross ranking in `tables`, so the screen's tables stand beside it.
 Result<bool> print_gross_and_net(Context& context, client::LedgerClient& ledger, TableQuery query,
-                                 const std::string& net_target) {
-    SANQUAN_TRY_ASSIGN(const auto net_page, load_table_page(context, ledger, net_target));
+                                 const api::Request& net_request) {
+    SANQUAN_TRY_ASSIGN(const auto net_page, load_table_page(context, ledger, net_request));
     SANQUAN_TRY_ASSIGN(const auto net, read_table_page(net_page));
     query.typed["at"] = std::to_string(net.height());
-    SANQUAN_TRY_ASSIGN(const auto target, table_target(context, ledger, query));
-    SANQUAN_TRY_ASSIGN(const auto gross_page, load_table_page(context, ledger, target));
+    SANQUAN_TRY_ASSIGN(auto gross_request, table_request(context, ledger, query));
+    gross_request.omit_defaults();
+    SANQUAN_TRY_ASSIGN(const auto gross_page, load_table_page(context, ledger, gross_request));
     SANQUAN_TRY_ASSIGN(const auto gross, read_table_page(gross_page));
     json::object both = gross.json();
     for (json::value& source : both["tables"].as_array()) {
@@ -399,19 +398,18 @@ Result<bool> print_gross_and_net(Context& context, client::LedgerClient& ledger,
 
 Result<std::vector<api::Tables>> load_table_pages(Context& context, client::LedgerClient& ledger,
                                                   const TableQuery& query) {
-    SANQUAN_TRY_ASSIGN(const auto plain, table_target(context, ledger, query));
-    std::string target = with_later(plain, later_parameters(query));
+    SANQUAN_TRY_ASSIGN(auto request, table_request(context, ledger, query));
+    api::Request plain = request;
+    plain.omit_defaults();
     std::vector<api::Tables> pages;
     std::string cursor;
     do {
-        auto loaded = load_table_page(
-            context, ledger,
-            cursor.empty() ? target : target + "&cursor=" + client::percent_encode(cursor));
+        request.set("cursor", cursor);
+        auto loaded = load_table_page(context, ledger, request);
         // The year's report was released before this parameter, so it must do without it.
-        if (!loaded && loaded.error().code == Code::kBadRequest &&
-            target.ends_with("&obtainable=true")) {
-            target.erase(target.rfind('&'));
-            loaded = load_table_page(context, ledger, target);
+        if (!loaded && request.target().ends_with("&obtainable=true") &&
+            request.fall_back(loaded.error())) {
+            loaded = load_table_page(context, ledger, request);
             std::cerr << context.say(
                 "This node's program is older, so {0} counts entries instead of obtainable "
                 "files.\n",
@@ -440,18 +438,16 @@ Status print_tables(Context& context, const TableQuery& query) {
                     context.say("choose either --csv or --json", "--csv 与 --json 只能选其一"));
     }
     SANQUAN_TRY_ASSIGN(auto ledger, open_ledger(context, query.layout.as));
-    SANQUAN_TRY_ASSIGN(const auto target, table_target(context, ledger, query));
-    auto later = later_parameters(query);
-    auto printed = context.json && query.path == "/v1/reports/market-day"
-                       ? print_gross_and_net(context, ledger, query, with_later(target, later))
-                       : print_pages(context, ledger, query, with_later(target, later));
+    SANQUAN_TRY_ASSIGN(auto request, table_request(context, ledger, query));
+    auto printed = context.json && query.path == api::GetMarketDay::kPath
+                       ? print_gross_and_net(context, ledger, query, request)
+                       : print_pages(context, ledger, query, request);
     std::string lacks;
-    while (!printed && printed.error().code == Code::kBadRequest && !later.empty()) {
+    while (!printed && request.fall_back(printed.error())) {
         lacks += context.say("This node's program is older, so the answer leaves out {0}.\n",
                              "该节点的程序版本较旧，结果不含{0}。\n",
-                             context.chinese ? later.back().lack_zh : later.back().lack);
-        later.pop_back();
-        printed = print_pages(context, ledger, query, with_later(target, later));
+                             lack_text(context, query, request.dropped().back()));
+        printed = print_pages(context, ledger, query, request);
     }
     SANQUAN_TRY_ASSIGN(const bool has_more, std::move(printed));
     std::cerr << lacks;

@@ -4,6 +4,7 @@
 #include <memory>
 #include <string>
 
+#include "client/api/requests.h"
 #include "client/cli/proofs/right_proof.h"
 #include "client/cli/queries/asset_finder.h"
 #include "client/cli/queries/trace_text.h"
@@ -28,7 +29,7 @@ struct TraceFlags {
 // Anybody can register another's bytes, so the owners of such an asset must not be shown alone.
 Status add_matches_unless_original(client::LedgerClient& ledger, bool is_member,
                                    FoundAsset& found) {
-    const auto entry = api::Asset::read(get_page(ledger, "/v1/assets/" + found.code));
+    const auto entry = api::get_asset(patient(ledger), found.code);
     if (!entry &&
         (entry.error().code == Code::kNotFound || entry.error().code == Code::kForbidden)) {
         return {};
@@ -40,8 +41,7 @@ Status add_matches_unless_original(client::LedgerClient& ledger, bool is_member,
         (is_member && !asset.certificate().empty() && !entry->has_copy())) {
         return {};
     }
-    SANQUAN_TRY_ASSIGN(const auto content, api::ContentMatches::read(get_page(
-                                               ledger, "/v1/contents/" + asset.content())));
+    SANQUAN_TRY_ASSIGN(const auto content, api::get_content(patient(ledger), asset.content()));
     for (const auto& match : content.matches()) {
         if (match.asset() == found.code && match.standing() == "original") {
             return {};
@@ -53,14 +53,14 @@ Status add_matches_unless_original(client::LedgerClient& ledger, bool is_member,
 
 Result<boost::json::object> load_trace(Context& context, client::LedgerClient& ledger,
                                        const FoundAsset& found) {
-    const std::string target = "/v1/assets/" + found.code + "/trace";
     if (!found.fingerprint.empty()) {
-        auto exact = get_indexed_page(context, ledger, target + "?content=" + found.fingerprint);
+        auto exact = get_indexed_page(
+            context, ledger, api::GetTrace(found.code).content(found.fingerprint).target());
         if (exact || exact.error().code != Code::kBadRequest) {  // older nodes lack the parameter
             return exact;
         }
     }
-    return get_indexed_page(context, ledger, target);
+    return get_indexed_page(context, ledger, api::GetTrace(found.code).target());
 }
 
 Status run_trace(Context& context, const TraceFlags& flags) {

@@ -4,6 +4,7 @@
 #include <iostream>
 
 #include "client/api/answers.h"
+#include "client/api/requests.h"
 #include "client/cli/serve/commands.h"
 #include "client/seller/service_keys.h"
 #include "client/support/aliases.h"
@@ -12,8 +13,7 @@ namespace sanquan::cli {
 namespace {
 
 Status name_host_of(trade::Ledger& ledger, const std::string& asset, const std::string& host) {
-    SANQUAN_TRY_ASSIGN(const auto service,
-                       api::ServiceAnswer::read(ledger.get("/v1/services/" + ledger.member().id)));
+    SANQUAN_TRY_ASSIGN(const auto service, api::get_service(ledger, ledger.member().id));
     if (service.host() == host && std::ranges::count(service.hosted_assets(), asset) != 0) {
         return {};
     }

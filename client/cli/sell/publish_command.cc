@@ -9,6 +9,7 @@
 #include <string>
 #include <vector>
 
+#include "client/api/requests.h"
 #include "client/cli/queries/standing.h"
 #include "client/cli/sell/inside_text.h"
 #include "client/cli/shell/confirm.h"
@@ -47,7 +48,7 @@ bool agrees_to_correct(const Context& context, trade::Ledger& ledger, const Publ
         return true;
     }
     const std::string& asset = flags.request.asset;
-    const auto customers = trade::load_list(ledger, "/v1/assets/" + asset + "/customers?limit=500",
+    const auto customers = trade::load_list(ledger, api::ListCustomers(asset).limit(500),
                                             &api::CustomerPage::customers);
     std::cerr
         << (flags.is_provided
@@ -406,12 +407,9 @@ Status publish_file(Context& context, PublishFlags flags) {
         return publish_no_data(context, seller, request);
     }
     // Only the wording depends on this, so an older node need not answer.
-    flags.is_provided =
-        api::ProvisionAnswer::read(seller.ledger->get("/v1/assets/" +
-                                                      client::percent_encode(request.asset) +
-                                                      "/provision"))
-            .value_or(api::ProvisionAnswer())
-            .has_provision();
+    flags.is_provided = api::get_provision(*seller.ledger, request.asset)
+                            .value_or(api::ProvisionAnswer())
+                            .has_provision();
     request.dialect = flags.dialect;
     for (const std::string& line : flags.not_personal) {
         request.not_personal += line + '\n';

@@ -9,10 +9,10 @@
 #include <utility>
 #include <vector>
 
+#include "client/api/requests.h"
 #include "client/cli/serve/commands.h"
 #include "client/cli/shell/command.h"
 #include "client/cli/shell/confirm.h"
-#include "client/lib/download_request.h"
 #include "client/seller/storage/kept_editions.h"
 #include "client/trade/publish/cleaning.h"
 #include "client/trade/publish/seller_ledger.h"
@@ -91,8 +91,7 @@ Status add_hosts_copies(const Context& context, const trade::SellerLedger& selle
 Status clean_copies(Context& context, const CleanFlags& flags) {
     SANQUAN_TRY_ASSIGN(const auto seller, trade::connect_seller_ledger(context, flags.as));
     if (!flags.scope.asset.empty()) {
-        SANQUAN_TRY(seller.ledger->get("/v1/assets/" + client::encode_segment(flags.scope.asset) +
-                                       "/editions?limit=1"));
+        SANQUAN_TRY(api::ListEditions(flags.scope.asset).limit(1).get(*seller.ledger));
     }
     SANQUAN_TRY_ASSIGN(auto plan, trade::plan_cleaning(context, seller, flags.scope));
     // A host that is away must not keep the seller from deleting its own copies.

@@ -4,6 +4,7 @@
 #include <string>
 #include <vector>
 
+#include "client/api/requests.h"
 #include "client/api/services.h"
 #include "client/cli/serve/commands.h"
 #include "client/seller/storage/fingerprints.h"
@@ -115,9 +116,7 @@ Status upload_to_host(Context& context, const UploadFlags& flags) {
         return {};
     }
     SANQUAN_TRY_ASSIGN(const auto own, trade::connect_seller_ledger(context, flags.as));
-    SANQUAN_TRY_ASSIGN(
-        const auto service,
-        api::ServiceAnswer::read(own.ledger->get("/v1/services/" + own.ledger->member().id)));
+    SANQUAN_TRY_ASSIGN(const auto service, api::get_service(*own.ledger, own.ledger->member().id));
     if (service.hosted_assets().empty()) {
         return send_asset(context, {flags.as, "ASSET"}).map([](const UploadedAsset&) {});
     }

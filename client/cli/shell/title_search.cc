@@ -7,6 +7,8 @@
 #include <utility>
 
 #include "client/api/answers.h"
+#include "client/api/request.h"
+#include "client/api/requests.h"
 #include "client/cli/shell/record_text.h"
 #include "client/support/directory.h"
 #include "client/support/pages.h"
@@ -71,7 +73,7 @@ class TitleSearch {
 
     Status add_assets(Titled kind) {
         return read(
-            by_words("/v1/assets"), &api::AssetPage::assets, [&](const api::AssetEntry& hit) {
+            by_words(api::ListAssets()), &api::AssetPage::assets, [&](const api::AssetEntry& hit) {
                 if (!is_wanted(hit.title())) {
                     return;
                 }
@@ -94,9 +96,8 @@ class TitleSearch {
     // A successor's product often has the title of the former platform's.
     std::vector<std::string> holding_cells(const api::Holding& held) {
         std::vector<std::string> cells;
-        const auto page = api::OrderPage::read(ledger_.get("/v1/market/orders?asset=" +
-                                                           client::percent_encode(held.asset())))
-                              .value_or(api::OrderPage());
+        const auto page =
+            api::ListOrders().asset(held.asset()).get(ledger_).value_or(api::OrderPage());
         for (const api::ListedOrder& order : page.orders()) {
             if (order.buyer() == caller_) {
                 cells.push_back(context_.directory().organisation(order.seller()));
@@ -111,7 +112,7 @@ class TitleSearch {
 
     Status add_holdings() {
         const Status status =
-            read("/v1/holdings?", &api::HoldingPage::holdings, [&](const api::Holding& held) {
+            read(api::ListHoldings(), &api::HoldingPage::holdings, [&](const api::Holding& held) {
                 if (is_equal(held.title())) {
                     add(Rank::kPreferred, held.asset(), held.title(), holding_cells(held));
                 }
@@ -121,7 +122,7 @@ class TitleSearch {
     }
 
     Status add_offered_on_application() {
-        return read(by_words("/v1/shop") + "way=application&", &api::OfferPage::datasets,
+        return read(by_words(api::ListOffers().way("application")), &api::OfferPage::datasets,
                     [&](const api::Provision& hit) {
                         if (is_equal(hit.title())) {
                             add(Rank::kPreferred, hit.asset(), hit.title(),
@@ -147,7 +148,7 @@ class TitleSearch {
 
     Status add_listings(Titled kind) {
         return read(
-            by_words("/v1/market/listings"), &api::ListingPage::listings,
+            by_words(api::ListListings()), &api::ListingPage::listings,
             [&](const api::Listing& hit) {
                 const Rank rank = rank_of(hit, kind);
                 if (!is_wanted(hit.about().title()) ||
@@ -176,15 +177,14 @@ class TitleSearch {
                  number_cell("placed_ms", order.placed_ms())}));
         };
         for (const TitleMatch& asset : take_best()) {
-            SANQUAN_TRY(read("/v1/market/orders?asset=" + client::percent_encode(asset.id) + '&',
-                             &api::OrderPage::orders, take));
+            SANQUAN_TRY(read(api::ListOrders().asset(asset.id), &api::OrderPage::orders, take));
         }
         return {};
     }
 
     // A tender that is held again usually keeps its title, and the running one is meant.
     Status add_tenders() {
-        return read("/v1/tenders?", &api::TenderPage::tenders, [&](const api::Tender& hit) {
+        return read(api::ListTenders(), &api::TenderPage::tenders, [&](const api::Tender& hit) {
             using enum api::TenderStage;
             if (!is_wanted(hit.terms().title())) {
                 return;
@@ -199,8 +199,8 @@ class TitleSearch {
 
     // A match is the only one only if the list was read to its end.
     template <typename List, typename Take>
-    Status read(const std::string& target, List list, const Take& take) {
-        PageWalk walk{target, kTitleHitsMax};
+    Status read(const api::Request& request, List list, const Take& take) {
+        PageWalk walk{request.target(), kTitleHitsMax};
         Progress progress(context_, context_.say("waiting for the node's search index",
                                                  "正在等待节点建立搜索索引"));
         SANQUAN_TRY(ask_patiently([&] { return walk_pages(context_, ledger_, walk, list, take); },
@@ -213,8 +213,9 @@ class TitleSearch {
                                  "与“{0}”匹配的记录过多；请改用编号", visible(title_)));
     }
 
-    [[nodiscard]] std::string by_words(const std::string& path) const {
-        return path + "?q=" + client::percent_encode(title_) + '&';
+    [[nodiscard]] api::Request by_words(api::Request request) const {
+        request.require("q", title_);
+        return request;
     }
 
     [[nodiscard]] bool is_equal(const api::Text& title) const {
