@@ -7,7 +7,6 @@
 #include <cstdint>
 #include <optional>
 #include <string>
-#include <string_view>
 #include <utility>
 #include <vector>
 
@@ -18,10 +17,10 @@
 #include "client/seller/storage/samples.h"
 #include "client/support/answer.h"
 #include "client/support/shell_word.h"
-#include "client/trade/dated_name.h"
 #include "client/trade/edition_layout.h"
 #include "client/trade/publish/earlier_editions.h"
 #include "client/trade/publish/edition_file.h"
+#include "client/trade/publish/repeat_rule.h"
 #include "client/trade/publish/uploading.h"
 #include "client/trade/sell/files/file_inspection.h"
 #include "client/trade/sell/sale_note.h"
@@ -38,7 +37,6 @@ namespace {
 
 // BOUND: the copies that are read in search of a table.
 constexpr std::size_t kComparedEditionsMax = 10;
-constexpr std::uint64_t kDailyEditionsMs = 86'400'000;
 
 Status check_publish_request(const Session& session, const PublishRequest& request) {
     if (!seller::is_plain_code(request.asset)) {
@@ -94,16 +92,20 @@ class PublishRun {
         SANQUAN_TRY(read_table_options());
         SANQUAN_TRY(load_fingerprint());
         describe();
-        if (takes_one_edition()) {
+        if (repeats().takes_one_edition()) {
             SANQUAN_TRY(load_editions_back_to(ledger_, request_.asset, result_.series,
-                                              effective_date(), recent_));
+                                              repeats().effective_date(), recent_));
         }
-        if (const auto same = find_repeat()) {
+        if (const auto same = repeats().find_repeat()) {
             SANQUAN_TRY(repeat(*same));
             return result_;
         }
         SANQUAN_TRY(check_server_may_publish());
-        SANQUAN_TRY(correct_same_date());
+        SANQUAN_TRY_ASSIGN(const std::uint32_t corrected, repeats().find_corrected());
+        if (corrected != 0) {
+            request_.replaces = corrected;
+            describe();
+        }
         SANQUAN_TRY(look_inside());
         if (result_.outcome == PublishOutcome::kRefused) {
             return result_;
@@ -122,6 +124,11 @@ class PublishRun {
 
   private:
     [[nodiscard]] bool is_series() const { return result_.series.live(); }
+
+    [[nodiscard]] RepeatRule repeats() const {
+        return {session_,       ledger_, request_, file_,   note_,
+                result_.series, recent_, stated_,  missing_};
+    }
 
     Status load_editions() {
         const auto page =
@@ -158,72 +165,6 @@ class PublishRun {
         return {};
     }
 
-    [[nodiscard]] EditionRows effective_rows() const {
-        const EditionRows own = rows_in_note(request_.note);
-        return own == EditionRows::kUnstated ? stated_.usual : own;
-    }
-
-    [[nodiscard]] std::string effective_date() const {
-        return result_.is_undated ? date_text(ledger_.time(), Zone()) : note_.date();
-    }
-
-    // Whether the date may have only one edition. Scripts that state nothing about a table may publish several files for it.
-    [[nodiscard]] bool takes_one_edition() const {
-        const std::uint64_t period_ms = result_.series.period_ms();
-        return is_series() && request_.replaces == 0 &&
-               (effective_rows() != EditionRows::kUnstated || !request_.schema.empty()) &&
-               names_one_period(effective_date(), period_ms == 0 ? kDailyEditionsMs : period_ms,
-                                result_.series.calendar().months());
-    }
-
-    Status correct_same_date() {
-        const auto same =
-            takes_one_edition() ? find_edition_dated(recent_, effective_date()) : std::nullopt;
-        if (!same) {
-            return {};
-        }
-        if (!request_.date.empty() || (!result_.is_undated && same->name() == note_.name())) {
-            request_.replaces = static_cast<std::uint32_t>(same->number());
-            describe();
-            return {};
-        }
-        if (effective_rows() == EditionRows::kReplace || same->withdrawn_ms() != 0 ||
-            result_.series.period_ms() == 0) {
-            return {};
-        }
-        // It may be a second run, yesterday's late one or a further part, and a wrong guess doubles or loses rows.
-        return fail(
-            Code::kBadRequest,
-            session_.say(
-                "edition {0} already has the rows of {1}. If this file corrects it, add --replaces "
-                "{0}. If it has other rows, give it another --date, which may include a time",
-                "第 {0} 版已包含 {1} 的数据。如本文件是对它的更正，请加 --replaces "
-                "{0}；如为其他数据，请用 --date 另行指定日期（可含时间）",
-                same->number(), effective_date()));
-    }
-
-    // A repeat signs nothing, so it must not seem to have changed the statement.
-    Status check_repeated_rows(const api::Edition& edition) {
-        const auto known = stated_.parts.find(edition.number());
-        EditionRows was =
-            known == stated_.parts.end() ? rows_in_note(edition.note()) : known->second.rows;
-        was = was == EditionRows::kUnstated ? stated_.usual : was;
-        if (request_.rows.empty() || edition.replaced_by() != 0 ||
-            (was == EditionRows::kReplace) == (effective_rows() == EditionRows::kReplace)) {
-            return {};
-        }
-        return fail(
-            Code::kBadRequest,
-            session_.say("the file is already edition {0}, which does not say --rows {1}. To "
-                         "change that, withdraw it, and then repeat this command with --replaces "
-                         "{0}:\n    sanquan edition withdraw {2} {0} --reason TEXT{3}",
-                         "该文件已是第 {0} 版，但该版未声明 --rows "
-                         "{1}。如需更改，请先撤回该版，再加 --replaces {0} 重新执行本命令：\n    "
-                         "sanquan edition withdraw {2} {0} --reason 理由{3}",
-                         edition.number(), request_.rows, request_.asset,
-                         flag_with("as", ledger_.member().id)));
-    }
-
     // A delivery key cannot read the asset, so it takes an office's review of each edition as the sign.
     Result<bool> is_personal_data() {
         if (is_server_) {
@@ -250,38 +191,12 @@ class PublishRun {
         return needs_salt ? file_.load_fingerprint(random_bytes(kDigestBytes)) : Status();
     }
 
-    // A name that has come with another date, as gauge-201103.csv does every month, names no period.
-    [[nodiscard]] std::string date_by_name(const std::string& name) const {
-        const std::string date = period_in_name(name, result_.series.calendar().months());
-        const bool is_constant = std::ranges::any_of(recent_, [&](const api::Edition& edition) {
-            return edition.name() == name && edition.date() != date;
-        });
-        return is_constant ? date_in_name(name) : date;
-    }
-
-    // Without a dry run, only equal dates show before the signature that a period is filled.
-    void note_equal_date() {
-        const auto calendar = result_.series.calendar();
-        if (request_.replaces != 0 ||
-            (calendar.months() == 0 && result_.series.period_ms() < kDailyEditionsMs)) {
-            return;
-        }
-        std::string date = effective_date();
-        if (result_.series.frequency() == "R/P1M" || calendar.months() > 1) {
-            date = date.substr(0, std::string_view("2027-01").size());
-        }
-        for (const auto& edition : recent_) {
-            if (edition.date().starts_with(date) && !is_barred_edition(edition.state())) {
-                result_.same_period_as = edition.number();
-            }
-        }
-    }
-
     // A correction keeps the date of what it corrects, whatever its file is called.
     void describe() {
         const bool adds = is_series() && request_.replaces == 0;
         note_.set_name(file_.name());
-        note_.set_date(request_.date.empty() && adds ? date_by_name(note_.name()) : request_.date);
+        note_.set_date(request_.date.empty() && adds ? repeats().date_by_name(note_.name())
+                                                     : request_.date);
         note_.set_size(file_.size());
         note_.set_note(request_.note);
         note_.set_replaces(request_.replaces);
@@ -298,23 +213,6 @@ class PublishRun {
         return api::Edition(api::Part::unchecked(std::move(edition)));
     }
 
-    // This is wider than the ledger's rule, because an edition cannot be taken back. A job that runs again after midnight,
-    // or after a withdrawal or a further correction, must not publish its old file anew.
-    [[nodiscard]] std::optional<api::Edition> find_repeat() const {
-        const auto same = std::ranges::find_if(recent_, [&](const api::Edition& edition) {
-            if (edition.content() != file_.fingerprint()) {
-                return false;
-            }
-            if (request_.replaces != 0) {
-                return edition.replaces() == request_.replaces;
-            }
-            const bool is_missed = request_.date.empty() && edition.number() == missing_;
-            return !is_series() || result_.is_undated || is_missed ||
-                   edition.date() == note_.date();
-        });
-        return same == recent_.end() ? std::nullopt : std::optional(*same);
-    }
-
     Status repeat(const api::Edition& edition) {
         result_.outcome = PublishOutcome::kRepeated;
         result_.edition = edition;
@@ -323,7 +221,7 @@ class PublishRun {
             result_.is_copy_new = false;
             return {};
         }
-        SANQUAN_TRY(check_repeated_rows(edition));
+        SANQUAN_TRY(repeats().check_repeated_rows(edition));
         return request_.is_dry_run ? Status() : keep_and_upload();
     }
 
@@ -477,25 +375,6 @@ class PublishRun {
         return {};
     }
 
-    void warn_of_doubled_rows(EditionCheck& check) const {
-        if (request_.replaces != 0) {
-            return;
-        }
-        if (const auto same =
-                std::ranges::find(recent_, file_.fingerprint(), &api::Edition::content);
-            same != recent_.end()) {
-            check.findings.push_back(session_.say("The file has the same bytes as edition {0}.",
-                                                  "该文件与第 {0} 版完全相同。", same->number()));
-        }
-        if (effective_rows() == EditionRows::kUnstated && !stated_.parts.empty() &&
-            stated_.parts.rbegin()->second.rows == EditionRows::kReplace) {
-            check.findings.emplace_back(
-                session_.say("The last edition replaced the table. Without --rows replace, this "
-                             "one adds rows to it.",
-                             "上一版为全量数据。本版未加 --rows replace，将作为增量数据追加。"));
-        }
-    }
-
     // Judges what the file holds, and prepares what is signed beside the edition.
     Status look_inside() {
         SANQUAN_TRY_ASSIGN(const Bytes content, from_hex(file_.fingerprint()));
@@ -526,7 +405,7 @@ class PublishRun {
             return {};
         }
         SANQUAN_TRY(declare_column_types(known, check.result));
-        warn_of_doubled_rows(check);
+        repeats().warn_of_doubled_rows(check);
         const bool withholds_names = is_personal || found.layout.hides_names() ||
                                      (known.latest && known.latest->result.layout.hides_names());
         if (withholds_names) {
@@ -617,7 +496,7 @@ class PublishRun {
     // A job that is refused every hour would fill the regulator's journal. A dry run takes neither cosigners nor a delivery key.
     Status try_out(const wire::Operation& operation) {
         if (is_server_ || !request_.also.empty()) {
-            note_equal_date();
+            result_.same_period_as = repeats().find_same_period();
             return {};
         }
         SANQUAN_TRY_ASSIGN(auto answer, load_dry_run({operation}));
