@@ -30,7 +30,9 @@ Result<Holding> load_holding(Buyer& buyer, const std::string& asset) {
     if (buyer.is_visitor()) {
         return Holding();
     }
-    const auto answer = api::ListHoldings().asset(asset).get(buyer.ledger);
+    api::ListHoldings request;
+    request.require("asset", asset);
+    const auto answer = request.get(buyer.ledger);
     if (!answer) {
         return answer.error().code == Code::kNotFound ? Result<Holding>(Holding())
                                                       : tl::unexpected(answer.error());

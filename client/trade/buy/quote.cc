@@ -99,9 +99,10 @@ Status complete_quote(Buyer& buyer, const OrderOptions& options, const std::stri
 }
 
 Result<std::vector<Offer>> load_plans(Buyer& buyer, const std::string& asset) {
+    auto request = api::ListListings().open(true);
+    request.require("asset", asset);
     SANQUAN_TRY_ASSIGN(const auto listings,
-                       load_all_pages(buyer, api::ListListings().open(true).asset(asset),
-                                      &api::ListingPage::listings));
+                       load_all_pages(buyer, request, &api::ListingPage::listings));
     std::vector<Offer> plans;
     for (const auto& listing : listings) {
         SANQUAN_TRY_ASSIGN(plans.emplace_back(), load_offer(buyer, listing.id()));
