@@ -168,7 +168,7 @@ def check_references(root, tree, problems):
         for number, target in references_in(read(root, name)):
             known = target.replace(".pb.h", ".proto") if target.endswith(".pb.h") else target
             if target.startswith("client/api/") and target.endswith(".h") and target not in tree.files:  # generated views
-                known = API if target == "client/api/answers.h" else target.removesuffix(".h") + ".yaml"
+                known = API if target in ("client/api/answers.h", "client/api/requests.h") else target.removesuffix(".h") + ".yaml"
             if target == ROUTE_SPECS:
                 known = API
             if not tree.has_path(known, ""):

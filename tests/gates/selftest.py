@@ -221,8 +221,11 @@ GATES = {
          ["import each other", "sanquan/a.py"]),
     ]),
     "answers": (["python3", "scripts/check_answers.py"], [
-        (code, planted("client/trade/planted.cc", code), ["planted.cc", "reads by string"])
+        (code, planted("client/planted/planted.cc", code), ["planted.cc", "reads by string"])
         for code in ('member_text(answer, "paid");', 'answer->at("paid");', 'answer["paid"] == true;', 'view.json().contains("paid");')
+    ] + [
+        ("address", planted("client/trade/planted.cc", 'ledger.get("/v1/deals");'), ["planted.cc:1", "writes an address by hand"]),
+        ("needless exception", lambda garden: garden.remove("client/support/pages.cc"), ["pages.cc needs no exception"]),
     ]),
     "messages": (["python3", "scripts/check_messages.py"], [
         ("messages without Chinese, and faulty rows", many(
