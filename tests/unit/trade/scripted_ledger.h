@@ -151,7 +151,7 @@ class ScriptedLedger final : public Ledger {
             about["content"] = to_hex(content);
             return last == "purchase" ? own : Object{{"listing", listing}, {"about", about}};
         }
-        if (target.ends_with("negotiation/")) {
+        if (target.find("negotiation/&limit=") != std::string::npos) {
             boost::json::array records;
             for (const auto& entry : negotiations) {
                 records.emplace_back(Object{{"record", to_json(entry.second)}});
