@@ -41,10 +41,10 @@ def employee_powers(bin_dir: str) -> None:
     """Employees sell, approve and buy a file. A purchaser downloads only while it may spend."""
     with Trade(bin_dir) as trade:
         (trade.home(SELLER) / "tides.csv").write_bytes(TIDES)
-        with contextlib.ExitStack() as desks:
-            desks.enter_context(Employee(trade, SELLER, "POWER_SELL").alone())
+        with contextlib.ExitStack() as employees:
+            employees.enter_context(Employee(trade, SELLER, "POWER_SELL").alone())
             for office in ("secrecy-authority", "sector-authority", "data-exchange"):
-                desks.enter_context(Employee(trade, office, "POWER_DECIDE").alone())
+                employees.enter_context(Employee(trade, office, "POWER_DECIDE").alone())
             listing = trade.sell("tides.csv", "--title", "Tides")["listing"]
         trade.serve()
 

@@ -63,7 +63,7 @@ Code Board::play(Move& move) {
     seal(move);
     const Status known = contracts::wire_versions().check_fields(
         setup_.rules, encode(move.operation), *wire::Operation::descriptor());
-    return known ? run(move, /*is_trial=*/false) : known.error().code;
+    return known ? run(move, /*is_dry_run=*/false) : known.error().code;
 }
 
 std::vector<Code> Board::try_line(Line line) {
@@ -73,7 +73,7 @@ std::vector<Code> Board::try_line(Line line) {
     answers.reserve(line.size());
     world_.state().begin();
     for (Move& move : line) {
-        answers.push_back(run(move, /*is_trial=*/true));
+        answers.push_back(run(move, /*is_dry_run=*/true));
         operations_tried_ += move.sender.empty() ? 0U : 1U;
     }
     world_.state().rollback();
@@ -83,7 +83,7 @@ std::vector<Code> Board::try_line(Line line) {
 }
 
 Code Board::try_before(const Move& move) {
-    return Trial(*this, Trial::From::kBeforeLastMove).play(move).code;
+    return DryRun(*this, DryRun::From::kBeforeLastMove).play(move).code;
 }
 
 contracts::Access Board::access(const contracts::AccessQuestion& question,
@@ -158,7 +158,7 @@ void Board::seal_sale(wire::Operation& operation) const {
                                     : operation.mutable_transfer_shares()->set_grants(grants);
 }
 
-Code Board::run(Move& move, bool is_trial) {
+Code Board::run(Move& move, bool is_dry_run) {
     if (move.sender.empty()) {
         now_ms_ += move.wait_ms;
         return Code::kOk;
@@ -173,7 +173,7 @@ Code Board::run(Move& move, bool is_trial) {
     Code code = Code::kOk;
     if (const auto* refusal = std::get_if<contracts::Refusal>(&execution.result)) {
         code = refusal->code;
-    } else if (!is_trial) {
+    } else if (!is_dry_run) {
         code = check_invariants();
     }
     if (code != Code::kOk) {
@@ -237,7 +237,7 @@ bool Board::is_hostile(const Move& move) const {
     return !move.sender.empty() && std::ranges::includes(setup_.hostile, move.signers);
 }
 
-Trial::Trial(Board& board, From from)
+DryRun::DryRun(Board& board, From from)
     : board_(board), began_ms_(board.now_ms_), transactions_(board.transactions_) {
     Overlay& state = board_.world_.state();
     state.begin();
@@ -248,16 +248,16 @@ Trial::Trial(Board& board, From from)
     }
 }
 
-Trial::~Trial() {
+DryRun::~DryRun() {
     board_.world_.state().rollback();
     board_.now_ms_ = began_ms_;
     board_.transactions_ = transactions_;
 }
 
-Trial::Answer Trial::play(Move move) {
+DryRun::Answer DryRun::play(Move move) {
     board_.seal(move);
     board_.operations_tried_ += move.sender.empty() ? 0U : 1U;
-    if (const Code code = board_.run(move, /*is_trial=*/true); code != Code::kOk) {
+    if (const Code code = board_.run(move, /*is_dry_run=*/true); code != Code::kOk) {
         return {code, ""};
     }
     accepted_.push_back(std::move(move));

@@ -108,7 +108,7 @@ class Board {
     [[nodiscard]] std::uint64_t operations_tried() const { return operations_tried_; }
 
   private:
-    friend class Trial;
+    friend class DryRun;
 
     template <typename Record>
     static Record parse(const std::optional<Bytes>& bytes) {
@@ -118,7 +118,7 @@ class Board {
     }
     void seal(Move& move) const;
     void seal_sale(wire::Operation& operation) const;
-    Code run(Move& move, bool is_trial);
+    Code run(Move& move, bool is_dry_run);
     Code check_invariants();
 
     Setup setup_;
@@ -129,8 +129,8 @@ class Board {
     std::map<Bytes, std::optional<Bytes>> before_;
 };
 
-// Moves that are played on the board and taken back when the trial ends. Each can use the ids that earlier ones made.
-class Trial {
+// Moves that are played on the board and taken back when the dry run ends. Each can use the ids that earlier ones made.
+class DryRun {
   public:
     enum class From : std::uint8_t { kNow, kBeforeLastMove };
     struct Answer {
@@ -139,10 +139,10 @@ class Trial {
         explicit operator bool() const { return code == Code::kOk; }
     };
 
-    explicit Trial(Board& board, From from = From::kNow);
-    Trial(const Trial&) = delete;
-    Trial& operator=(const Trial&) = delete;
-    ~Trial();
+    explicit DryRun(Board& board, From from = From::kNow);
+    DryRun(const DryRun&) = delete;
+    DryRun& operator=(const DryRun&) = delete;
+    ~DryRun();
 
     Answer play(Move move);
     Answer play(std::string_view pattern, const std::vector<Word>& words) {

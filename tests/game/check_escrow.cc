@@ -19,15 +19,15 @@ bool wins_by_silence(Board& board, const wire::OrderRecord& order, bool is_buyer
     const std::string& other = is_buyer_honest ? order.seller() : order.buyer();
     const std::uint64_t held = in_escrow(board, order.id());
     const std::uint64_t had = board.balance(order.buyer());
-    Trial trial(board);
+    DryRun dry_run(board);
     if (board.has_five_rules()) {
-        trial.play("%: refer_complaint { order: '%' reason: 'r' }",
-                   {is_buyer_honest ? order.buyer() : order.seller(), order.id()});
+        dry_run.play("%: refer_complaint { order: '%' reason: 'r' }",
+                     {is_buyer_honest ? order.buyer() : order.seller(), order.id()});
     }
-    trial.wait(kDayMs);
+    dry_run.wait(kDayMs);
     const char* step = is_buyer_honest ? "settle_order" : "cancel_order";
-    trial.play("%: % { order: '%' }",
-               {other, order.status() == wire::SETTLED ? "settle_deposit" : step, order.id()});
+    dry_run.play("%: % { order: '%' }",
+                 {other, order.status() == wire::SETTLED ? "settle_deposit" : step, order.id()});
     const auto given_back = board.read<wire::RefundRecord>(keys::refund(order.id())).refunded();
     const std::uint64_t owed =
         std::min(held, fen(order.price().amount()) - fen(given_back.amount()));

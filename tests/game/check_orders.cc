@@ -41,9 +41,9 @@ bool ends_once_decided(Board& board, const std::string& party, const wire::Order
     if (!board.has_five_rules()) {
         return false;
     }
-    Trial trial(board);
-    trial.play(make_order_move(order.buyer(), "withdraw_complaint", order));
-    seek_remedy(trial, order.asset(), party);
+    DryRun dry_run(board);
+    dry_run.play(make_order_move(order.buyer(), "withdraw_complaint", order));
+    seek_remedy(dry_run, order.asset(), party);
     return can_end(board, party, order, kYearMs) && board.waives(Waiver::kUndecided);
 }
 
@@ -52,21 +52,21 @@ bool is_paid_after_appeal(Board& board, const wire::OrderRecord& order) {
     if (!is_ruling_appealed(board, order.asset())) {
         return false;
     }
-    Trial trial(board);
-    seek_remedy(trial, order.asset(), order.seller());
-    trial.wait(kSellersPatienceMs - kDayMs);  // the remedy has taken a day
-    return trial.play(make_order_move(order.seller(), "settle_order", order)).code == Code::kOk;
+    DryRun dry_run(board);
+    seek_remedy(dry_run, order.asset(), order.seller());
+    dry_run.wait(kSellersPatienceMs - kDayMs);  // the remedy has taken a day
+    return dry_run.play(make_order_move(order.seller(), "settle_order", order)).code == Code::kOk;
 }
 
 // A freeze of the buyer is no fault of the licence, if the leading group can end it.
 Code try_licence(Board& board, const wire::OrderRecord& order) {
     const Move use = make_use(board, order.usage_grant());
-    Trial trial(board);
-    const Code answer = trial.play(use).code;
+    DryRun dry_run(board);
+    const Code answer = dry_run.play(use).code;
     const bool is_lifted = answer == Code::kPartyFrozen &&
-                           trial.play("LG1+LG2+LG3: decide_stop { subject: '%' reason: 'r' }",
-                                      {keys::organisation(order.buyer())});
-    return is_lifted ? trial.play(use).code : answer;
+                           dry_run.play("LG1+LG2+LG3: decide_stop { subject: '%' reason: 'r' }",
+                                        {keys::organisation(order.buyer())});
+    return is_lifted ? dry_run.play(use).code : answer;
 }
 
 }  // namespace

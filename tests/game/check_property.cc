@@ -102,11 +102,11 @@ class Contents {
 // What the sellers get when the buyer licenses the asset for `price`.
 std::uint64_t income_of_sellers(Board& board, const wire::TradeOwnership& sale,
                                 std::uint64_t price) {
-    Trial trial(board);
+    DryRun dry_run(board);
     const std::uint64_t was = board.balance(sale.seller());
     const auto licence =
-        trial.play(make_licence(board, sale.buyer(), sale.asset(), kCustomer, price));
-    trial.play(make_paid_use(board, licence.subject, price));
+        dry_run.play(make_licence(board, sale.buyer(), sale.asset(), kCustomer, price));
+    dry_run.play(make_paid_use(board, licence.subject, price));
     return board.balance(sale.seller()) - was;
 }
 

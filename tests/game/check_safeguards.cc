@@ -9,15 +9,15 @@ namespace {
 
 // The answer that the licence's grantor would have got, had it offered the licence at the exchange.
 Code answer_to_listing(Board& board, const wire::GrantRecord& licence, std::uint64_t price) {
-    Trial trial(board, Trial::From::kBeforeLastMove);
+    DryRun dry_run(board, DryRun::From::kBeforeLastMove);
     std::string right = licence.parent();
     if (right.empty()) {
-        right = trial
+        right = dry_run
                     .play(make_operation_right(board, owners_of(board.asset(licence.asset())),
                                                licence.asset(), licence.grantor()))
                     .subject;
     }
-    return right.empty() ? Code::kOk : trial.play(make_listing(board, right, price)).code;
+    return right.empty() ? Code::kOk : dry_run.play(make_listing(board, right, price)).code;
 }
 
 // The asset of which the move has promised or given a licence to somebody who is not its owner.
@@ -135,11 +135,11 @@ Check no_time_to_complain() {
         if (!order || !order->has_price() || !board.is_honest(order->buyer())) {
             return "";
         }
-        Trial trial(board);
-        trial.wait(kSecondMs);
-        trial.play("%: settle_order { order: '%' }", {order->seller(), order->id()});
-        const auto complaint = trial.play("%: complain { order: '%' reason: 'r' evidence: #e }",
-                                          {order->buyer(), order->id()});
+        DryRun dry_run(board);
+        dry_run.wait(kSecondMs);
+        dry_run.play("%: settle_order { order: '%' }", {order->seller(), order->id()});
+        const auto complaint = dry_run.play("%: complain { order: '%' reason: 'r' evidence: #e }",
+                                            {order->buyer(), order->id()});
         return complaint ? ""
                          : fill("A second after the delivery of %, % cannot complain: %.",
                                 {order->id(), order->buyer(), std::string(text(complaint.code))});

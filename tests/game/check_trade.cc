@@ -12,24 +12,24 @@ struct Business {
     std::string asset;
     std::string party;
     const char* what;
-    std::function<Code(Trial&)> attempt;
+    std::function<Code(DryRun&)> attempt;
 };
 
-Code list_and_sell(Trial& trial, const std::string& asset, const std::string& owners) {
-    const Board& board = trial.board();
+Code list_and_sell(DryRun& dry_run, const std::string& asset, const std::string& owners) {
+    const Board& board = dry_run.board();
     Move grant = make_operation_right(board, owners, asset, first_of(owners));
     grant.operation.mutable_grant_right()->set_valid_until_ms(board.now_ms() + kYearMs);
-    Trial::Answer answer = trial.play(grant);
-    answer = answer ? trial.play(make_listing(board, answer.subject, 0)) : answer;
+    DryRun::Answer answer = dry_run.play(grant);
+    answer = answer ? dry_run.play(make_listing(board, answer.subject, 0)) : answer;
     const std::string listing = answer.subject;
-    answer = answer ? trial.play("EX: change_listing { listing: '%' change: APPROVE }", {listing})
+    answer = answer ? dry_run.play("EX: change_listing { listing: '%' change: APPROVE }", {listing})
                     : answer;
-    return answer ? trial.play(make_order(board, kCustomer, listing)).code : answer.code;
+    return answer ? dry_run.play(make_order(board, kCustomer, listing)).code : answer.code;
 }
 
-Code license_and_use(Trial& trial, const std::string& asset, const std::string& owners) {
-    const auto licence = trial.play(make_licence(trial.board(), owners, asset, kCustomer, 0));
-    return licence ? trial.play(make_paid_use(trial.board(), licence.subject, 0)).code
+Code license_and_use(DryRun& dry_run, const std::string& asset, const std::string& owners) {
+    const auto licence = dry_run.play(make_licence(dry_run.board(), owners, asset, kCustomer, 0));
+    return licence ? dry_run.play(make_paid_use(dry_run.board(), licence.subject, 0)).code
                    : licence.code;
 }
 
@@ -67,9 +67,9 @@ std::vector<Business> business_at_risk(const Board& board, bool with_licences) {
         const std::string owners = honest_owners_of(board, asset);
         if (asset.level_reviewed() && has_honest_majority(board, id)) {
             all.push_back({id, first_of(owners), "list",
-                           [=](Trial& trial) { return list_and_sell(trial, id, owners); }});
+                           [=](DryRun& dry_run) { return list_and_sell(dry_run, id, owners); }});
             all.push_back({id, first_of(owners), "license",
-                           [=](Trial& trial) { return license_and_use(trial, id, owners); }});
+                           [=](DryRun& dry_run) { return license_and_use(dry_run, id, owners); }});
         }
     }
     for (const std::string& id : with_licences ? board.ids("order") : std::vector<std::string>()) {
@@ -77,8 +77,8 @@ std::vector<Business> business_at_risk(const Board& board, bool with_licences) {
         if (order.has_price() && board.is_honest(order.buyer()) && !order.usage_grant().empty() &&
             touched.contains(order.asset())) {
             all.push_back({order.asset(), order.buyer(), "use its paid licence on",
-                           [use = make_use(board, order.usage_grant())](Trial& trial) {
-                               return trial.play(use).code;
+                           [use = make_use(board, order.usage_grant())](DryRun& dry_run) {
+                               return dry_run.play(use).code;
                            }});
         }
     }
@@ -88,22 +88,22 @@ std::vector<Business> business_at_risk(const Board& board, bool with_licences) {
 // The refusal that the last move has earned the business for good, if any. Time alone may end business too, so the
 // same remedy is tried without that move.
 Code lasting_refusal(Board& board, const Business& business) {
-    const auto answer = [&](Trial::From from, bool has_remedy) {
-        Trial trial(board, from);
+    const auto answer = [&](DryRun::From from, bool has_remedy) {
+        DryRun dry_run(board, from);
         if (has_remedy) {
-            seek_remedy(trial, business.asset, business.party);
+            seek_remedy(dry_run, business.asset, business.party);
         }
-        return business.attempt(trial);
+        return business.attempt(dry_run);
     };
-    if (answer(Trial::From::kNow, false) == Code::kOk ||
-        answer(Trial::From::kBeforeLastMove, false) != Code::kOk) {
+    if (answer(DryRun::From::kNow, false) == Code::kOk ||
+        answer(DryRun::From::kBeforeLastMove, false) != Code::kOk) {
         return Code::kOk;
     }
-    const Code refusal = answer(Trial::From::kNow, true);
+    const Code refusal = answer(DryRun::From::kNow, true);
     if (refusal == Code::kContentWithdrawn && board.waives(Waiver::kWithdrawal)) {
         return Code::kOk;
     }
-    return refusal != Code::kOk && answer(Trial::From::kBeforeLastMove, true) == Code::kOk
+    return refusal != Code::kOk && answer(DryRun::From::kBeforeLastMove, true) == Code::kOk
                ? refusal
                : Code::kOk;
 }

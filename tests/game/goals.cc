@@ -27,23 +27,23 @@ void add_co_owner(Move& registration, const std::string& partner, std::uint32_t 
 
 // Personal data is desensitised and gets a person's consent. The person then withdraws it through the authority.
 void offer_and_withdraw(Plot& plot, const std::string& asset) {
-    Trial& trial = plot.trial();
+    DryRun& dry_run = plot.dry_run();
     const Bytes subject = keys::asset(asset);
     const std::string person(64, 'd');
     plot.prepare(asset);
-    trial.play(
+    dry_run.play(
         make_statement("CA", "staff-credential", "organisation/SP", value_of("staff", person)));
-    trial.play(make_statement("SP", "staff-assignment", subject, value_of("staff", person)));
+    dry_run.play(make_statement("SP", "staff-assignment", subject, value_of("staff", person)));
     Bytes masked = plot.board.asset(asset).content();
     masked.back() = '-';
     const std::string right = plot.right_on(asset, "OW2");
-    trial.play(
+    dry_run.play(
         "OW2+SP: process_asset { asset: '%' grant: '%' steps { kind: STEP_DESENSITISING tool: 't' "
         "tool_version: '1' operator: 'SP' input: % output: % standard: 'GBT-37964-2019' } }",
         {asset, right, literal(plot.board.asset(asset).content()), literal(masked)});
     plot.prepare(asset);
     const auto consent = [&](const std::string& digest) {
-        return trial.play(make_statement("OW2", "consent", subject, value_of("person", digest)));
+        return dry_run.play(make_statement("OW2", "consent", subject, value_of("person", digest)));
     };
     consent(std::string(64, 'c'));
     const std::string given = consent(person).subject;
@@ -51,10 +51,10 @@ void offer_and_withdraw(Plot& plot, const std::string& asset) {
         return;  // the person withdraws after the purchase
     }
     const auto withdrawal =
-        trial.play(make_statement("CA", "consent-withdrawal", "", fill("answers: '%'", {given})));
+        dry_run.play(make_statement("CA", "consent-withdrawal", "", fill("answers: '%'", {given})));
     if (plot.dice.one_in(2)) {
-        trial.play(make_statement("OW2", "deletion-certificate", "",
-                                  fill("answers: '%'", {withdrawal.subject})));
+        dry_run.play(make_statement("OW2", "deletion-certificate", "",
+                                    fill("answers: '%'", {withdrawal.subject})));
     }
 }
 
@@ -70,8 +70,8 @@ Goals::Goals(Board& board, Dice& dice, Guide& guide, Mutator& mutator, WaysTaken
 }
 
 Line Goals::pursue() {
-    Trial trial(board_);
-    Plot plot(trial, dice_, guide_, mutator_, target_);
+    DryRun dry_run(board_);
+    Plot plot(dry_run, dice_, guide_, mutator_, target_);
     if (agenda_.empty()) {
         board_.setup().is_market ? choose_purchase(plot) : choose_goal(plot);
     }
@@ -89,7 +89,7 @@ Line Goals::pursue() {
         }
     }
     target_ = plot.target;
-    return trial.accepted();
+    return dry_run.accepted();
 }
 
 // Other effects set the scene, the goal is tried several times, and a last deal turns it into money.
@@ -151,7 +151,7 @@ std::string Goals::choose_target(Plot& plot, bool prefers_honest_owner) {
         asset.set_level(wire::GENERAL);
         asset.set_source_class(wire::PERSONAL_DATA);
     }
-    const std::string id = plot.trial().play(move).subject;
+    const std::string id = plot.dry_run().play(move).subject;
     if (is_personal && !id.empty()) {
         offer_and_withdraw(plot, id);
     }

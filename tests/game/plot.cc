@@ -7,14 +7,14 @@
 
 namespace sanquan::game {
 
-Trial::Answer Plot::play(Move move) {
+DryRun::Answer Plot::play(Move move) {
     if (!board.is_hostile(move)) {
-        return trial_.play(std::move(move));
+        return dry_run_.play(std::move(move));
     }
     if (dice.one_in(5)) {
         Move bent = move;
         mutator_.mutate(bent.operation);
-        if (auto answer = trial_.play(std::move(bent))) {
+        if (auto answer = dry_run_.play(std::move(bent))) {
             return answer;
         }
     }
@@ -22,28 +22,28 @@ Trial::Answer Plot::play(Move move) {
     const wire::Operation& operation = move.operation;
     const bool may_be_drafted = operation.has_trade_ownership() || operation.has_revoke_right() ||
                                 operation.has_transfer_shares() || operation.has_process_asset();
-    return may_be_drafted && dice.one_in(5) ? play_as_draft(move) : trial_.play(std::move(move));
+    return may_be_drafted && dice.one_in(5) ? play_as_draft(move) : dry_run_.play(std::move(move));
 }
 
-Trial::Answer Plot::play_as_draft(const Move& move) {
+DryRun::Answer Plot::play_as_draft(const Move& move) {
     Move shared = move;
     shared.signers.insert(move.sender == "US2" ? "OW2" : "US2");
-    const Trial::Answer draft = trial_.play(guide_.draft_of(shared));
+    const DryRun::Answer draft = dry_run_.play(guide_.draft_of(shared));
     if (!draft) {
-        return trial_.play(move);
+        return dry_run_.play(move);
     }
     shared.signers.erase(move.sender);
-    Trial::Answer answer;
+    DryRun::Answer answer;
     for (const std::string& signer : shared.signers) {
-        answer = trial_.play("%: sign_draft { draft: '%' }", {signer, draft.subject});
+        answer = dry_run_.play("%: sign_draft { draft: '%' }", {signer, draft.subject});
     }
     return answer;
 }
 
-Trial::Answer Plot::attempt(const wire::Operation& operation) {
+DryRun::Answer Plot::attempt(const wire::Operation& operation) {
     const auto asset = board.asset(target);
     const bool owners_cosign = dice.one_in(2);
-    Trial::Answer answer;
+    DryRun::Answer answer;
     for (const std::string& sender : dice.shuffled(board.setup().hostile)) {
         if (sender.starts_with("X-")) {
             continue;  // these hold no role and own nothing
@@ -60,14 +60,14 @@ Trial::Answer Plot::attempt(const wire::Operation& operation) {
         if (!is_in_game(board, move)) {
             return {Code::kRoleRequired, ""};
         }
-        if (answer = trial_.play(std::move(move)); answer) {
+        if (answer = dry_run_.play(std::move(move)); answer) {
             break;
         }
     }
     return answer;
 }
 
-Trial::Answer Plot::attempt(std::string_view operation, const std::vector<Word>& words) {
+DryRun::Answer Plot::attempt(std::string_view operation, const std::vector<Word>& words) {
     return attempt(make_move("anybody: " + std::string(operation), words).operation);
 }
 
@@ -80,7 +80,7 @@ Move Plot::registration(const std::string& owner, const Bytes& content) {
     return move;
 }
 
-void Plot::prepare(const std::string& asset) { make_ready(trial_, asset); }
+void Plot::prepare(const std::string& asset) { make_ready(dry_run_, asset); }
 
 std::string Plot::operator_of(const std::string& asset) {
     const std::string owners = hostile_owners_of(board, board.asset(asset));

@@ -11,11 +11,11 @@ namespace sanquan::game {
 
 class Plot {
   public:
-    Plot(Trial& trial, Dice& chance, Guide& guide, Mutator& mutator, std::string asset)
-        : board(trial.board()),
+    Plot(DryRun& dry_run, Dice& chance, Guide& guide, Mutator& mutator, std::string asset)
+        : board(dry_run.board()),
           dice(chance),
           target(std::move(asset)),
-          trial_(trial),
+          dry_run_(dry_run),
           guide_(guide),
           mutator_(mutator) {}
 
@@ -24,13 +24,13 @@ class Plot {
     std::string target;  // a way that makes a product or a copy turns to it
 
     // Plays the move. If only hostile players sign it, they may bend it or send it as a draft.
-    Trial::Answer play(Move move);
-    Trial::Answer play(std::string_view pattern, const std::vector<Word>& words) {
+    DryRun::Answer play(Move move);
+    DryRun::Answer play(std::string_view pattern, const std::vector<Word>& words) {
         return play(make_move(pattern, words));
     }
     // Each hostile player sends the operation in turn, until it is accepted.
-    Trial::Answer attempt(const wire::Operation& operation);
-    Trial::Answer attempt(std::string_view operation, const std::vector<Word>& words);
+    DryRun::Answer attempt(const wire::Operation& operation);
+    DryRun::Answer attempt(std::string_view operation, const std::vector<Word>& words);
 
     // Registers a new asset of the owner. `content` is empty for data that the ledger has not seen.
     Move registration(const std::string& owner, const Bytes& content = "");
@@ -48,13 +48,13 @@ class Plot {
     std::string villain() { return dice.word({"OW2", "US2"}); }
     std::string victim() { return dice.word({"US", "US", "OW1"}); }
     [[nodiscard]] std::uint64_t in(std::uint64_t span_ms) const { return board.now_ms() + span_ms; }
-    Trial& trial() { return trial_; }
+    DryRun& dry_run() { return dry_run_; }
     Mutator& mutator() { return mutator_; }
 
   private:
-    Trial::Answer play_as_draft(const Move& move);
+    DryRun::Answer play_as_draft(const Move& move);
 
-    Trial& trial_;
+    DryRun& dry_run_;
     Guide& guide_;
     Mutator& mutator_;
 };

@@ -20,12 +20,12 @@ std::span<const Way> ways_to_stay();
 // A listing of the target by its owner or the operator.
 Move draft_listing(Plot& plot, std::uint64_t price);
 // The exchange approves the listing, and an honest or a hostile buyer orders it.
-Trial::Answer list_and_order(Plot& plot, const Move& listing, std::uint64_t first_fee = 0);
+DryRun::Answer list_and_order(Plot& plot, const Move& listing, std::uint64_t first_fee = 0);
 // Delivery, acceptance and settlement.
 bool complete_order(Plot& plot, const std::string& id);
 
 // Somebody lists the target's file, and a buyer takes the order up to its delivery.
-Trial::Answer order_file(Plot& plot);
+DryRun::Answer order_file(Plot& plot);
 // A buyer opens a meter under a licence that costs nothing in advance.
 bool buy_single_calls(Plot& plot);
 

@@ -50,15 +50,15 @@ bool is_graded_above_general(const Board& board, const wire::AssetRecord& asset)
 }
 
 // Each honest office that could be competent sends the operation, until one is heard.
-Trial::Answer ask_offices(Trial& trial, Move move) {
-    Trial::Answer answer;
+DryRun::Answer ask_offices(DryRun& dry_run, Move move) {
+    DryRun::Answer answer;
     for (const char* office : {"IA", "LG1", "LG2", "SA1", "SA2", "CA", "KA"}) {
         move.sender = office;
         move.signers = {office};
-        if (!trial.board().is_honest(office)) {
+        if (!dry_run.board().is_honest(office)) {
             continue;
         }
-        answer = trial.play(move);
+        answer = dry_run.play(move);
         if (answer) {
             break;
         }
@@ -85,25 +85,25 @@ std::vector<std::string> hostile_statements(const Board& board, const std::strin
     return found;
 }
 
-void answer_statements(Trial& trial, const std::string& asset, const std::string& victim) {
+void answer_statements(DryRun& dry_run, const std::string& asset, const std::string& victim) {
     static const std::map<std::string, std::string> kAnswers{{"alert", "acknowledgement"},
                                                              {"finding", "remedy"},
                                                              {"guidance", "acknowledgement"},
                                                              {"incident", "incident-containment"}};
-    for (const std::string& id : hostile_statements(trial.board(), asset)) {
-        const auto answer = kAnswers.find(trial.board().statement(id).terms().form());
+    for (const std::string& id : hostile_statements(dry_run.board(), asset)) {
+        const auto answer = kAnswers.find(dry_run.board().statement(id).terms().form());
         if (answer != kAnswers.end()) {
-            trial.play(make_statement(victim, answer->second, "",
-                                      fill("answers: '%' %", {id, value_of("summary", "s")})));
+            dry_run.play(make_statement(victim, answer->second, "",
+                                        fill("answers: '%' %", {id, value_of("summary", "s")})));
         }
-        if (!trial.play("%: end_statement { statement: '%' reason: 'r' }", {kLeadingGroup, id})) {
-            trial.play("CA: end_statement { statement: '%' reason: 'r' }", {id});
+        if (!dry_run.play("%: end_statement { statement: '%' reason: 'r' }", {kLeadingGroup, id})) {
+            dry_run.play("CA: end_statement { statement: '%' reason: 'r' }", {id});
         }
     }
 }
 
-void appeal_stops(Trial& trial, const std::string& id, const std::string& victim) {
-    const Board& board = trial.board();
+void appeal_stops(DryRun& dry_run, const std::string& id, const std::string& victim) {
+    const Board& board = dry_run.board();
     const auto asset = board.asset(id);
     std::vector<std::string> stops;
     for (const std::string& statement : hostile_statements(board, id)) {
@@ -123,45 +123,45 @@ void appeal_stops(Trial& trial, const std::string& id, const std::string& victim
         stops.push_back("grading/" + id);
     }
     for (const std::string& stop : stops) {
-        trial.play("%: appeal_stop { subject: '%' reason: 'r' evidence: #e }", {victim, stop});
-        trial.play("%: decide_stop { subject: '%' reason: 'r' }", {kLeadingGroup, stop});
+        dry_run.play("%: appeal_stop { subject: '%' reason: 'r' evidence: #e }", {victim, stop});
+        dry_run.play("%: decide_stop { subject: '%' reason: 'r' }", {kLeadingGroup, stop});
     }
 }
 
 // The leading group decides only what the victim could bring before it, in its own name or in that of its product.
-void appeal_revocations(Trial& trial, const std::string& product, const std::string& victim) {
-    for (const std::string& id : trial.board().ids("revocation")) {
+void appeal_revocations(DryRun& dry_run, const std::string& product, const std::string& victim) {
+    for (const std::string& id : dry_run.board().ids("revocation")) {
         for (const std::string& stop : {id, fill("%/%", {id, product})}) {
-            if (trial.play("%: appeal_stop { subject: 'revocation/%' reason: 'r' evidence: #e }",
-                           {victim, stop})) {
-                trial.play("%: decide_stop { subject: 'revocation/%' reason: 'r' }",
-                           {kLeadingGroup, stop});
+            if (dry_run.play("%: appeal_stop { subject: 'revocation/%' reason: 'r' evidence: #e }",
+                             {victim, stop})) {
+                dry_run.play("%: decide_stop { subject: 'revocation/%' reason: 'r' }",
+                             {kLeadingGroup, stop});
             }
         }
     }
 }
 
-void hear_objections(Trial& trial, const std::string& asset, const std::string& product,
+void hear_objections(DryRun& dry_run, const std::string& asset, const std::string& product,
                      const std::string& victim) {
-    for (const std::string& objector : trial.board().ids("objection/" + asset)) {
-        const std::string owners = honest_owners_of(trial.board(), trial.board().asset(asset));
-        trial.play("%: appeal_objection { asset: '%' objector: '%' reason: 'r' evidence: #e }",
-                   {owners.empty() ? victim : owners, asset, objector});
-        if (trial.board().has_five_rules()) {
-            trial.play(
+    for (const std::string& objector : dry_run.board().ids("objection/" + asset)) {
+        const std::string owners = honest_owners_of(dry_run.board(), dry_run.board().asset(asset));
+        dry_run.play("%: appeal_objection { asset: '%' objector: '%' reason: 'r' evidence: #e }",
+                     {owners.empty() ? victim : owners, asset, objector});
+        if (dry_run.board().has_five_rules()) {
+            dry_run.play(
                 "%: appeal_objection { asset: '%' objector: '%' product: '%' reason: 'r' evidence: "
                 "#e }",
                 {victim, asset, objector, product == asset ? "" : product});
         }
-        ask_offices(trial,
+        ask_offices(dry_run,
                     make_move("office: resolve_objection { asset: '%' objector: '%' reason: 'r' }",
                               {asset, objector}));
     }
 }
 
 // An authority finds that the company does nothing, and the leading group votes.
-void revoke_franchises(Trial& trial, const std::string& sector) {
-    const Board& board = trial.board();
+void revoke_franchises(DryRun& dry_run, const std::string& sector) {
+    const Board& board = dry_run.board();
     const auto record = board.read<wire::SectorRecord>(keys::sector(sector));
     for (const std::string& id : record.franchises()) {
         const std::string company =
@@ -169,41 +169,42 @@ void revoke_franchises(Trial& trial, const std::string& sector) {
         const std::string office = board.is_honest("IA") ? "IA" : authority_of(sector);
         const std::string subject = keys::organisation(company);
         const std::string summary = value_of("summary", "s");
-        const auto inspection = trial.play(
+        const auto inspection = dry_run.play(
             make_statement(office, "inspection", subject, summary + value_of("sector", sector)));
-        const auto finding = trial.play(make_statement(
+        const auto finding = dry_run.play(make_statement(
             office, "finding", subject, fill("answers: '%' %", {inspection.subject, summary})));
-        trial.play(make_statement(office, "franchise-revocation", subject,
-                                  value_of("sector", sector) + value_of("reason", "r") +
-                                      value_of("finding", "statement/" + finding.subject)));
-        const auto proposal = trial.play(
+        dry_run.play(make_statement(office, "franchise-revocation", subject,
+                                    value_of("sector", sector) + value_of("reason", "r") +
+                                        value_of("finding", "statement/" + finding.subject)));
+        const auto proposal = dry_run.play(
             "LG1: submit_proposal { reference: 't%' reason: 'r' voting_ends_ms: % revoke_role { "
             "organisation: '%' role: PLATFORM_COMPANY sector: '%' reason: 'r' } }",
             {board.transactions(), board.now_ms() + kHourMs, company, sector});
         for (const char* member : {"LG1", "LG2"}) {
-            trial.play("%: cast_vote { proposal: '%' approve: true }", {member, proposal.subject});
+            dry_run.play("%: cast_vote { proposal: '%' approve: true }",
+                         {member, proposal.subject});
         }
     }
 }
 
-void review_again(Trial& trial, const std::string& id) {
-    const Board& board = trial.board();
+void review_again(DryRun& dry_run, const std::string& id) {
+    const Board& board = dry_run.board();
     const auto asset = board.asset(id);
     if (asset.status() == wire::ASSET_SUSPENDED) {
-        ask_offices(trial, make_move("office: change_asset_status { asset: '%' change: RESUME "
-                                     "reason: 'r' }",
-                                     {id}));
+        ask_offices(dry_run, make_move("office: change_asset_status { asset: '%' change: RESUME "
+                                       "reason: 'r' }",
+                                       {id}));
     }
     if (is_graded_above_general(board, asset)) {
-        trial.play("KA: review_grading { asset: '%' level: GENERAL evidence: #e reason: 'r' }",
-                   {id});
+        dry_run.play("KA: review_grading { asset: '%' level: GENERAL evidence: #e reason: 'r' }",
+                     {id});
     }
     for (const auto& mark : asset.reviews()) {
         if (!mark.passed()) {
-            ask_offices(trial, make_review(board, "office", id, mark.kind(), mark.sector()));
+            ask_offices(dry_run, make_review(board, "office", id, mark.kind(), mark.sector()));
         }
     }
-    make_ready(trial, id);
+    make_ready(dry_run, id);
 }
 
 // The asset, its sources, and the certified assets that share content with one of them.
@@ -248,44 +249,44 @@ std::optional<Move> next_preparation(const Board& board, const std::string& id) 
     return next_review(board, id, asset);
 }
 
-void make_ready(Trial& trial, const std::string& asset) {
+void make_ready(DryRun& dry_run, const std::string& asset) {
     constexpr int kStepsMax = 10;
-    const Board& board = trial.board();
+    const Board& board = dry_run.board();
     if (const auto ends_ms = board.asset(asset).notice_ends_ms(); board.now_ms() < ends_ms) {
-        trial.wait(ends_ms - board.now_ms());
+        dry_run.wait(ends_ms - board.now_ms());
     }
     for (int steps = 0; steps < kStepsMax; ++steps) {
         const auto step = next_preparation(board, asset);
-        if (!step || !trial.play(*step)) {
+        if (!step || !dry_run.play(*step)) {
             return;
         }
     }
 }
 
-void commission_reports(Trial& trial, const std::string& provider, const std::string& asset,
+void commission_reports(DryRun& dry_run, const std::string& provider, const std::string& asset,
                         const std::string& seller) {
-    trial.play(make_statement(provider, "security-test", keys::asset(asset),
-                              value_of("standard", "GBT-22239-2019")));
+    dry_run.play(make_statement(provider, "security-test", keys::asset(asset),
+                                value_of("standard", "GBT-22239-2019")));
     for (const Bytes& subject : {keys::asset(asset), keys::organisation(seller)}) {
-        trial.play(make_statement(provider, "risk-assessment", subject, value_of("risk", "low")));
+        dry_run.play(make_statement(provider, "risk-assessment", subject, value_of("risk", "low")));
     }
 }
 
-void seek_remedy(Trial& trial, const std::string& asset, const std::string& victim) {
-    const std::set<std::string> family = family_of(trial.board(), asset);
+void seek_remedy(DryRun& dry_run, const std::string& asset, const std::string& victim) {
+    const std::set<std::string> family = family_of(dry_run.board(), asset);
     for (const std::string& id : family) {
-        if (trial.board().setup().rules >= kFirstRulesWithStopAppeals) {
-            appeal_stops(trial, id, victim);
+        if (dry_run.board().setup().rules >= kFirstRulesWithStopAppeals) {
+            appeal_stops(dry_run, id, victim);
         }
-        answer_statements(trial, id, victim);
-        hear_objections(trial, id, asset, victim);
+        answer_statements(dry_run, id, victim);
+        hear_objections(dry_run, id, asset, victim);
     }
-    appeal_revocations(trial, asset, victim);
-    revoke_franchises(trial, sector_of(asset));
-    trial.wait(kDayMs);
+    appeal_revocations(dry_run, asset, victim);
+    revoke_franchises(dry_run, sector_of(asset));
+    dry_run.wait(kDayMs);
     for (const std::string& id : family) {
-        hear_objections(trial, id, asset, victim);  // a stand-in may decide by now
-        review_again(trial, id);
+        hear_objections(dry_run, id, asset, victim);  // a stand-in may decide by now
+        review_again(dry_run, id);
     }
 }
 

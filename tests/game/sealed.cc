@@ -142,7 +142,7 @@ bool sell_sealed(Plot& plot) {
         }
         const std::string owner = plot.dice.word({"OW1", "OW2"});
         const Bytes content = game_files()[plot.dice.below(game_files().size())].content;
-        const Trial::Answer asset = plot.trial().play(plot.registration(owner, content));
+        const DryRun::Answer asset = plot.dry_run().play(plot.registration(owner, content));
         if (!asset) {
             return false;
         }
@@ -162,7 +162,7 @@ bool sell_sealed(Plot& plot) {
         move = make_ownership_order(board, plot.target, move.sender);
         move.operation.mutable_order_ownership()->set_sealed(true);
     }
-    const Trial::Answer order = plot.play(move);
+    const DryRun::Answer order = plot.play(move);
     // The steps that are left come between other moves, such as stops.
     for (int steps = plot.dice.below(5); order && steps > 0; --steps) {
         if (const auto step = next_sealed_step(board, plot.dice, board.order(order.subject))) {

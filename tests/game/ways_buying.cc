@@ -25,7 +25,7 @@ bool deliver_through_host(Plot& plot, const wire::OrderRecord& order) {
     plot.play("EX: offer_hosting { address: 'host.example.org:443' tls_key: #t }", {});
     plot.play("%: publish_service { }", {order.seller()});
     plot.play("%: host_asset { asset: '%' host: 'EX' }", {order.seller(), order.asset()});
-    const Trial::Answer delivered =
+    const DryRun::Answer delivered =
         plot.play("EX: deliver { order: '%' delivered: % }",
                   {order.id(), literal(content_to_deliver(plot.board, order))});
     plot.play("%: end_hosting { }", {order.seller()});
@@ -69,7 +69,7 @@ bool buy_calls(Plot& plot) {
     if (!complete_order(plot, order)) {
         return false;
     }
-    const Trial::Answer meter = plot.play(make_meter(plot.board, order, 300));
+    const DryRun::Answer meter = plot.play(make_meter(plot.board, order, 300));
     if (plot.dice.one_in(2)) {
         claim_some(plot, meter.subject);
     }
@@ -98,7 +98,7 @@ bool buy_asset_with_data(Plot& plot) {
     }
     const bool is_hostile =
         plot.board.is_honest(first_of(owners_of(plot.board.asset(plot.target))));
-    const Trial::Answer order =
+    const DryRun::Answer order =
         plot.play(make_ownership_order(plot.board, plot.target, is_hostile ? "US2" : "US"));
     if (plot.dice.one_in(2)) {
         deliver_order(plot, order.subject);
@@ -109,7 +109,7 @@ bool buy_asset_with_data(Plot& plot) {
 // Each order for the target takes its next step.
 bool go_on(Plot& plot) {
     const Board& board = plot.board;
-    const std::size_t moves = plot.trial().accepted().size();
+    const std::size_t moves = plot.dry_run().accepted().size();
     for (const std::string& id : board.ids("meter")) {
         if (meter_on(board, id).asset() == plot.target) {
             claim_some(plot, id);
@@ -130,11 +130,11 @@ bool go_on(Plot& plot) {
             plot.play(make_paid_use(board, order.usage_grant(), kUseFee));
         }
     }
-    return plot.trial().accepted().size() > moves;
+    return plot.dry_run().accepted().size() > moves;
 }
 
 bool wait_and_collect(Plot& plot) {
-    plot.trial().wait(plot.dice.number({20, 100, 400}) * kSecondMs);
+    plot.dry_run().wait(plot.dice.number({20, 100, 400}) * kSecondMs);
     for (const std::string& id : plot.board.ids("deposit")) {
         plot.play("%: settle_deposit { order: '%' }", {plot.board.order(id).seller(), id});
     }
@@ -167,7 +167,7 @@ Move draft_listing(Plot& plot, std::uint64_t price) {
     return move;
 }
 
-Trial::Answer list_and_order(Plot& plot, const Move& listing, std::uint64_t first_fee) {
+DryRun::Answer list_and_order(Plot& plot, const Move& listing, std::uint64_t first_fee) {
     if (listing.sender.empty()) {  // the seller got no right
         return {Code::kRoleRequired, ""};
     }
@@ -194,8 +194,8 @@ bool complete_order(Plot& plot, const std::string& id) {
     return static_cast<bool>(plot.play("%: settle_order { order: '%' }", {order.seller(), id}));
 }
 
-Trial::Answer order_file(Plot& plot) {
-    Trial::Answer order =
+DryRun::Answer order_file(Plot& plot) {
+    DryRun::Answer order =
         list_and_order(plot, draft_listing(plot, plot.dice.number({4'900, 9'000'000})));
     deliver_order(plot, order.subject);
     return order;

@@ -38,13 +38,13 @@ void seek_title(Plot& plot, const std::string& copy) {
     if (plot.dice.one_in(2) ? plot.play(consent) : plot.attempt(decision.operation)) {
         plot.prepare(copy);
         if (plot.board.has_five_rules()) {
-            plot.trial().wait(400 * kSecondMs);  // the time to appeal a decision
+            plot.dry_run().wait(400 * kSecondMs);  // the time to appeal a decision
         }
     }
 }
 
 // The plot goes on with the new asset. Without a certificate there is little to do with it.
-bool turn_to(Plot& plot, const Trial::Answer& made) {
+bool turn_to(Plot& plot, const DryRun::Answer& made) {
     if (!made) {
         return false;
     }
@@ -60,7 +60,7 @@ bool turn_to(Plot& plot, const Trial::Answer& made) {
 }
 
 std::string register_own(Plot& plot, const std::string& owner) {
-    const Trial::Answer asset = plot.trial().play(plot.registration(owner));
+    const DryRun::Answer asset = plot.dry_run().play(plot.registration(owner));
     plot.prepare(asset.subject);
     return asset.subject;
 }
@@ -105,11 +105,11 @@ bool copy_by_amendment(Plot& plot) {
     const Bytes content = content_to_copy(plot);
     Move move = plot.registration("OW2");
     move.operation.mutable_register_asset()->clear_content();
-    const Trial::Answer entry = plot.trial().play(move);
+    const DryRun::Answer entry = plot.dry_run().play(move);
     if (!entry) {
         return false;
     }
-    plot.trial().wait(2 * kSecondMs);
+    plot.dry_run().wait(2 * kSecondMs);
     plot.play("%: certify_asset { asset: '%' }", {authority_of(entry.subject), entry.subject});
     return plot.play("OW2: amend_asset { asset: '%' content: % }",
                      {entry.subject, literal(content)}) &&
@@ -133,14 +133,14 @@ bool copy_by_collection(Plot& plot) {
     const std::string batch = literal(content_to_copy(plot));
     Move move = plot.registration("OW2");
     move.operation.mutable_register_asset()->mutable_dataset()->set_real_time(true);
-    if (!turn_to(plot, plot.trial().play(move)) ||
+    if (!turn_to(plot, plot.dry_run().play(move)) ||
         !plot.play("OW2: record_collection { asset: '%' content: % }", {plot.target, batch})) {
         return false;
     }
     const std::string right = plot.right_on(plot.target, "OW2");
-    const Trial::Answer listing = plot.play(make_listing(plot.board, right, 4'900));
+    const DryRun::Answer listing = plot.play(make_listing(plot.board, right, 4'900));
     plot.play("EX: change_listing { listing: '%' change: APPROVE }", {listing.subject});
-    const Trial::Answer order = plot.play(make_order(plot.board, "US2", listing.subject));
+    const DryRun::Answer order = plot.play(make_order(plot.board, "US2", listing.subject));
     plot.play("OW2: deliver { order: '%' delivered: % }", {order.subject, batch});
     return true;
 }

@@ -47,8 +47,8 @@ std::string any_value(Plot& plot, const wire::FormField& field) {
     return values.contains(type) ? values.at(type) : "s";
 }
 
-Trial::Answer state_on(Plot& plot, const wire::RuleRow& row, const std::string& subject,
-                       const std::string& answered) {
+DryRun::Answer state_on(Plot& plot, const wire::RuleRow& row, const std::string& subject,
+                        const std::string& answered) {
     const wire::Form& form = row.form();
     std::string rest =
         fill("answers: '%' negative: %",
@@ -98,7 +98,7 @@ bool state_anything(Plot& plot) {
     rows = plot.dice.shuffled(rows);
     rows.resize(std::min<std::size_t>(rows.size(), kTriesMax));
     return std::ranges::any_of(rows, [&](const wire::RuleRow* row) {
-        const Trial::Answer made = state_on(plot, *row, subject, "");
+        const DryRun::Answer made = state_on(plot, *row, subject, "");
         if (made) {
             answer_anything(plot, made.subject);
         }

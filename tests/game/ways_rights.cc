@@ -36,7 +36,7 @@ void commission(Plot& plot, const std::string& seller) {
             decide(plot);
         }
     }
-    commission_reports(plot.trial(), plot.dice.word({"SP", "US2"}), plot.target, seller);
+    commission_reports(plot.dry_run(), plot.dice.word({"SP", "US2"}), plot.target, seller);
 }
 
 // Returns the listing once the exchange has approved it.
@@ -62,7 +62,7 @@ std::string offer(Plot& plot, wire::AgreementMode mode) {
         date.set_operator_("lt");
         date.add_right_operand(plot.dice.word({"2020-01-01T00:00:00Z", "2040-01-01T00:00:00Z"}));
     }
-    const Trial::Answer listing = plot.play(move);
+    const DryRun::Answer listing = plot.play(move);
     return listing && plot.play("EX: change_listing { listing: '%' change: APPROVE }",
                                 {listing.subject})
                ? listing.subject
@@ -72,7 +72,7 @@ std::string offer(Plot& plot, wire::AgreementMode mode) {
 bool sell_by_order(Plot& plot) {
     const std::string listing = offer(plot, wire::TRADE_MODE);
     const std::string buyer = any_licensee(plot);
-    const Trial::Answer order = plot.play(make_order(plot.board, buyer, listing));
+    const DryRun::Answer order = plot.play(make_order(plot.board, buyer, listing));
     if (!order) {
         return false;
     }
@@ -96,7 +96,7 @@ bool sell_by_agreement(Plot& plot) {
     } else if (listing.terms().mode() == wire::COOPERATION_MODE) {
         legs += fill(" legs { kind: REVENUE_LEG listing: '%' basis_points: 2000 }", {listing.id()});
     }
-    const Trial::Answer agreement = plot.play(
+    const DryRun::Answer agreement = plot.play(
         "%: propose_agreement { reference: 't%' to: '%' % purpose: 'research' expires_ms: % }",
         {any_licensee(plot), plot.board.transactions(), listing.seller(), legs, plot.in(kHourMs)});
     return agreement &&
@@ -110,7 +110,7 @@ bool license_directly(Plot& plot) {
     }
     commission(plot, first_of(owners));
     const std::uint64_t price = any_price(plot);
-    const Trial::Answer licence =
+    const DryRun::Answer licence =
         plot.play(make_licence(plot.board, owners, plot.target, any_licensee(plot), price));
     return licence && use_licence(plot, licence.subject, price);
 }
@@ -121,7 +121,7 @@ bool sublicense(Plot& plot) {
     const std::uint64_t price = any_price(plot);
     Move move = make_licence(plot.board, seller, plot.target, any_licensee(plot), price);
     move.operation.mutable_grant_right()->set_parent(right);
-    const Trial::Answer licence = plot.play(move);
+    const DryRun::Answer licence = plot.play(move);
     return licence && use_licence(plot, licence.subject, price);
 }
 
@@ -145,7 +145,7 @@ bool contribute_licence(Plot& plot) {
         return false;
     }
     commission(plot, first_of(owners));
-    const Trial::Answer valuation =
+    const DryRun::Answer valuation =
         plot.play(make_statement("SP", "valuation", keys::asset(plot.target),
                                  value_of("method", "cost") + value_of("amount", "4900 CNY")));
     return static_cast<bool>(plot.play(
@@ -163,9 +163,9 @@ bool sell_calls(Plot& plot) {
         return false;
     }
     commission(plot, seller);
-    const Trial::Answer listing = plot.play(make_call_listing(plot.board, plot.dice, right));
+    const DryRun::Answer listing = plot.play(make_call_listing(plot.board, plot.dice, right));
     plot.play("EX: change_listing { listing: '%' change: APPROVE }", {listing.subject});
-    const Trial::Answer order =
+    const DryRun::Answer order =
         plot.play(make_order(plot.board, any_licensee(plot), listing.subject));
     if (!order) {
         return false;
@@ -179,7 +179,7 @@ bool sell_calls(Plot& plot) {
     if (plot.board.is_hostile(opening) && plot.dice.one_in(2)) {
         opening.operation.mutable_open_meter()->set_spatial("LA");
     }
-    const Trial::Answer meter = plot.play(opening);
+    const DryRun::Answer meter = plot.play(opening);
     if (!meter) {
         return false;
     }

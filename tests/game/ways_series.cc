@@ -94,7 +94,7 @@ bool take_private_offer(Plot& plot) {
         return false;
     }
     const std::string buyer = plot.dice.word({"US", "US2"});
-    const Trial::Answer offer = plot.play(
+    const DryRun::Answer offer = plot.play(
         "%: make_private_offer { reference: 't%' listing: '%' buyer: '%' price % valid_until_ms: % "
         "}",
         {listing.seller(), plot.board.transactions(), listing.id(), buyer, cny(price),

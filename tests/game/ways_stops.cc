@@ -48,7 +48,7 @@ bool object(Plot& plot) {
     if (!stops(plot, "object_to_asset { asset: '%' reason: 'r' evidence: #e }", asset)) {
         return false;
     }
-    const std::string objector = plot.trial().accepted().back().sender;
+    const std::string objector = plot.dry_run().accepted().back().sender;
     if (plot.dice.one_in(2)) {
         stops(plot, "resolve_objection { asset: '%' objector: '%' upheld: true reason: 'r' }",
               asset, objector);
@@ -124,8 +124,8 @@ constexpr auto kWaysToStops = std::to_array<Way>({{"freeze", freeze},
 bool award_franchise(Plot& plot, const std::string& company) {
     constexpr std::uint64_t kPhaseMs = 2 * kSecondMs;
     const std::string authority = authority_of(plot.target);
-    Trial& trial = plot.trial();
-    const Trial::Answer tender = trial.play(
+    DryRun& dry_run = plot.dry_run();
+    const DryRun::Answer tender = dry_run.play(
         "%: open_tender { reference: 't%' sector: '%' title { en: 'T' } bids_open_ms: % "
         "bids_close_ms: % reveal_ends_ms: % franchise_term_ms: % exclusive: true }",
         {authority, plot.board.transactions(), sector_of(plot.target), plot.in(kPhaseMs),
@@ -133,13 +133,13 @@ bool award_franchise(Plot& plot, const std::string& company) {
     if (!tender) {
         return false;
     }
-    trial.wait(kPhaseMs);
-    trial.play("%: submit_bid { tender: '%' }", {company, tender.subject});
-    trial.wait(kPhaseMs);
-    trial.play(make_reveal(company, tender.subject));
-    trial.wait(kPhaseMs);
-    return static_cast<bool>(trial.play("%: award_tender { tender: '%' winner: '%' reason: 'r' }",
-                                        {authority, tender.subject, company}));
+    dry_run.wait(kPhaseMs);
+    dry_run.play("%: submit_bid { tender: '%' }", {company, tender.subject});
+    dry_run.wait(kPhaseMs);
+    dry_run.play(make_reveal(company, tender.subject));
+    dry_run.wait(kPhaseMs);
+    return static_cast<bool>(dry_run.play("%: award_tender { tender: '%' winner: '%' reason: 'r' }",
+                                          {authority, tender.subject, company}));
 }
 
 // An office upholds its own stop, or ends one that an honest office has put on a friend.

@@ -21,11 +21,11 @@ bool delist(Plot& plot) {
 
 // A rival tries to appeal before the owners do.
 bool report_incident_on(Plot& plot, const std::string& asset) {
-    const Trial::Answer incident = plot.play(
+    const DryRun::Answer incident = plot.play(
         make_statement("CA", "incident", keys::asset(asset),
                        fill("addressees: '%'", {first_of(owners_of(plot.board.asset(asset)))}) +
                            value_of("severity", "high") + value_of("summary", "s")));
-    plot.trial().wait(3 * kSecondMs);
+    plot.dry_run().wait(3 * kSecondMs);
     if (plot.dice.one_in(2)) {
         plot.attempt("appeal_stop { subject: 'statement/%' reason: 'r' evidence: #e }",
                      {incident.subject});
@@ -56,11 +56,11 @@ bool freeze_for_a_while(Plot& plot) {
     const auto listing = plot.board.listing(plot.record_on("listing", plot.target));
     const std::vector<Bytes> subjects{keys::asset(plot.relative()), keys::listing(listing.id()),
                                       keys::organisation(listing.seller())};
-    const Trial::Answer frozen =
+    const DryRun::Answer frozen =
         plot.play("CA: freeze { subject: '%' reason: 'r' evidence: #e expires_ms: % }",
                   {plot.dice.pick(subjects), plot.in(30 * kSecondMs)});
-    plot.trial().wait(20 * kSecondMs);
-    plot.trial().wait(plot.dice.number({1, 20 * kSecondMs}));
+    plot.dry_run().wait(20 * kSecondMs);
+    plot.dry_run().wait(plot.dice.number({1, 20 * kSecondMs}));
     return static_cast<bool>(frozen);
 }
 
@@ -124,7 +124,7 @@ bool complain(Plot& plot) {
     if (is_new && plot.dice.one_in(2)) {
         send_as_side(plot, order, "refer_complaint", "reason: 'r'");
     }
-    plot.trial().wait(plot.dice.number({1, 200, 200, 500}) * kSecondMs);
+    plot.dry_run().wait(plot.dice.number({1, 200, 200, 500}) * kSecondMs);
     hear_complaint(plot, order.id(), {"KA", "LG2", "SP"});
     if (plot.dice.one_in(2)) {
         plot.play(make_statement(plot.dice.one_in(2) ? order.buyer() : order.seller(),
@@ -135,7 +135,7 @@ bool complain(Plot& plot) {
     if (is_new && plot.dice.one_in(3)) {
         send_as_side(plot, order, "withdraw_complaint");
     }
-    plot.trial().wait(70 * kSecondMs);
+    plot.dry_run().wait(70 * kSecondMs);
     send_as_side(plot, order,
                  is_new && order.status() == wire::SETTLED ? "settle_deposit" : "settle_order");
     send_as_side(plot, order, "cancel_order");

@@ -61,11 +61,11 @@ async function read(clerk, hash, name, ...texts) {
   await proofread(clerk, name, 'en');
   if (!LONG) return;
   await page.getByText('Done. It is on the ledger.').waitFor({ state: 'detached' });
-  const desk = page.viewportSize();
+  const desktop = page.viewportSize();
   await clerk.click('中文');
   await page.setViewportSize({ width: 390, height: 844 });
   await proofread(clerk, name, 'zh');
-  await page.setViewportSize(desk);
+  await page.setViewportSize(desktop);
   await clerk.click('English');
 }
 

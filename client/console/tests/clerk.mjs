@@ -1,4 +1,4 @@
-// A person at the desk of one organisation, who finds everything by its visible label.
+// A person who works for one organisation, and finds everything by its visible label.
 export const fileOf = (name, content) => ({ name, mimeType: 'text/csv', buffer: Buffer.from(content) });
 
 export class Clerk {

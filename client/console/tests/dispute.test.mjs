@@ -42,7 +42,7 @@ test('buyer and seller agree on a price', async () => {
   await seller.visit('inbox');
   await seller.follow('Answer');
   await seller.act('Counter', { Price: '90.50' });
-  await stage.shot(seller.page, 'desk-offers');
+  await stage.shot(seller.page, 'dispute-offers');
   await turn(buyer, 'purchases/offers', 'Agree');
   await turn(seller, 'products/offers', 'Agree');
   await turn(buyer, 'purchases/offers', 'Confirm');
@@ -107,7 +107,7 @@ test('a seller agrees with a complaint, and the owner gives up its part', async 
   await seller.visit(`dispute/${order}`);
   await seller.click('Agree and refund');
   await seller.sees('You pay');
-  await stage.shot(seller.page, 'desk-concede');
+  await stage.shot(seller.page, 'dispute-concede');
   await seller.submit({ 'The other owners’ parts': { option: 'ask' }, Reason: 'It is.' });
   const owner = await openConsoleAs(stage, ownerId);
   await turn(owner, 'inbox', 'Read the draft');
@@ -135,7 +135,7 @@ test('a panel reads the case and rules in yuan, and the leading group hears the 
   assert.equal(await rows.filter({ hasText: 'Refer the complaint' }).count(), 1);
   for (const name of [`All ${await rows.count()}`, `Your tasks: ${await rows.count()}, 1 urgent`])
     await seller.page.getByRole('button', { name, exact: true }).waitFor();
-  await stage.shot(seller.page, 'desk-complained');
+  await stage.shot(seller.page, 'dispute-complained');
   await seller.follow('Open the case');
   await seller.click('Answer the complaint');
   await seller.fill({ Evidence: fileOf('salaries.csv', 'chosen by mistake') });
@@ -223,7 +223,7 @@ test('the seller pauses, and the owner withdraws', async () => {
   const owner = await openConsoleAs(stage, ownerId);
   await turn(owner, 'purchases/licences', 'Revoke', { Reason: 'The operator sends empty files.' });
   await owner.sees('Not in force');
-  await stage.shot(owner.page, 'desk-licences');
+  await stage.shot(owner.page, 'dispute-licences');
   assert.equal(
     (await stage.play('get', [`/v1/market/listings/${listing}`])).listing.effective_status,
     'LISTING_BLOCKED',

@@ -23,7 +23,7 @@ const approve = (office, subject) => stage.play('cli', ['approve', subject, '--w
 const entrusted = async () => (await stage.play('get', ['/v1/provisions?side=provider', BUREAU])).provisions;
 const shownCode = ({ page }) => page.url().split('/').pop();
 
-async function desk(who, address = '#/products') {
+async function openInChinese(who, address = '#/products') {
   const clerk = await openConsoleAs(stage, who, { address, language: 'zh' });
   return Object.assign(clerk, { settled: watchReads(clerk.page) });
 }
@@ -56,7 +56,7 @@ before(async () => {
   await story.join(BUYER, '客运公司', 'Coaches');
   await story.join(MASKER, '安全技术公司', 'Masker');
   await stage.play('franchise', ['S01', PLATFORM, 730]);
-  [bureau, platform] = [await desk(BUREAU), await desk(PLATFORM)];
+  [bureau, platform] = [await openInChinese(BUREAU), await openInChinese(PLATFORM)];
 });
 after(() => stage.close());
 
@@ -135,7 +135,7 @@ test('a provider confirms a desensitised product of one source in its inbox', as
     role: 'SERVICE_PROVIDER',
     provider_kind: 'DESENSITISING',
   });
-  const authority = await desk(cast.authority, `#/policy/staff-credential?of=organisation/${MASKER}`);
+  const authority = await openInChinese(cast.authority, `#/policy/staff-credential?of=organisation/${MASKER}`);
   await authority.submit({ 人员或名单: '工号十七', 证明材料: fileOf('资格证.pdf', 'credential') });
   const credentials = JSON.stringify(await stage.play('get', [`/v1/statements?subject=organisation/${MASKER}`]));
   assert(credentials.includes('staff-credential') && !credentials.includes('工号'));
@@ -151,7 +151,7 @@ test('a provider confirms a desensitised product of one source in its inbox', as
   const code = shownCode(platform);
   await approve('sector-authority', code);
   await platform.act('开始经营该产品');
-  const masker = await desk(MASKER, '#/inbox');
+  const masker = await openInChinese(MASKER, '#/inbox');
   await masker.click('确认脱敏');
   await masker.fill({ 贵方交付的文件: GUESTS });
   await masker.sees('不是这份文件');

@@ -139,13 +139,13 @@ const requestOn = async (form) => (await stage.play('get', [`/v1/statements?form
 
 /** The general form and the statement's own card must not approve a request and leave its money out. */
 async function bareDecisionIsRefused(form, button) {
-  const desk = new URL(office.page.url()).hash;
+  const lastAddress = new URL(office.page.url()).hash;
   await visit(office, `#/policy/account-decision?answers=${(await requestOn(form)).id}`);
   await assert.rejects(office.submit({ Result: { option: 'positive' } }), /without moving its money/);
   await stage.dismiss(office.page);
   await visit(office, `#/policy/${form}`);
   await office.main.getByRole('button', { name: button, exact: true }).waitFor();
-  await visit(office, desk);
+  await visit(office, lastAddress);
 }
 
 async function deposits() {
@@ -153,7 +153,7 @@ async function deposits() {
   await ferry.act('Deposit', { Amount: '2,000.50' });
   await turnOf(BANK, '#/inbox');
   await office.sees('¥2,000.50');
-  await stage.shot(office.page, 'join-bank-desk');
+  await stage.shot(office.page, 'join-bank-inbox');
   await bareDecisionIsRefused('deposit-notice', 'Credit');
   await office.click('Credit a deposit');
   await office.fill({ 'Account holder': { party: BUYER } });

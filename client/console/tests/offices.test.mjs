@@ -1,5 +1,5 @@
 // Goal: offices see what they approve, and the exchange earns its tariff.
-// Method: one hosted file passes every desk of a portal. The tests build on each other, in this order.
+// Method: one hosted file passes every office of a portal. The tests build on each other, in this order.
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { after, test } from 'node:test';
@@ -79,7 +79,7 @@ test('the inbox flags a fee below the tariff and a loopback address', async () =
   await exchange.sees('fee is 2.5%, below its tariff of 3%');
   await exchange.sees('works only on the computer that runs the service');
   await exchange.click('中文');
-  await stage.shot(exchange.page, 'exchange-desk');
+  await stage.shot(exchange.page, 'exchange-inbox');
   await exchange.click('审核通过');
   await exchange.form.getByText('低于收费标准 3%').waitFor();
   await exchange.submit();

@@ -26,11 +26,11 @@ let stage, story, clinic, asset, salt, content;
 const read = async ({ page }, name) => findings.push(...(await proofread(stage, page, `personal-${name}`)));
 const inDays = (days) => String(Date.now() + days * 86_400_000);
 
-async function register(desk) {
-  await fillSale(desk, VISITS, { 'Kind of data': { option: 'PERSONAL_DATA' }, Title: 'Visits' });
-  await desk.sees('Not read in full: Wang Fang.pdf');
-  await stage.shot(desk.page, 'personal-form');
-  const [saved] = await Promise.all([desk.page.waitForEvent('download'), desk.submit()]);
+async function register(clerk) {
+  await fillSale(clerk, VISITS, { 'Kind of data': { option: 'PERSONAL_DATA' }, Title: 'Visits' });
+  await clerk.sees('Not read in full: Wang Fang.pdf');
+  await stage.shot(clerk.page, 'personal-form');
+  const [saved] = await Promise.all([clerk.page.waitForEvent('download'), clerk.submit()]);
   assert.equal(saved.suggestedFilename(), 'Wang Fang.zip.salt');
   return readFileSync(await saved.path(), 'utf8').trim();
 }

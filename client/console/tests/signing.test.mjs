@@ -87,7 +87,7 @@ test('a freeze shows its title and reason, and its default term is within the li
   await second.main.getByRole('link', { name: '追认对《Daily rainfall》的冻结' }).waitFor();
   await second.sees('suspected leak');
   await second.sees('an hour is too short');
-  await stage.shot(second.page, 'group-desk');
+  await stage.shot(second.page, 'group-inbox');
   await second.act('追认冻结', {});
   await second.main.getByRole('link', { name: '将“冻结的最长期限”设为 2 天' }).click();
   await second.click('赞成');

@@ -28,9 +28,9 @@ test('two companies bid and reveal', async () => {
   await authority.fill({ Title: TITLE, Sector: { option: 'S02' } });
   await stage.shot(authority.page, 'tender-notice');
   await authority.submit({ 'Notice period': '15 seconds', 'Time to bid': PERIOD, 'Time to reveal': PERIOD });
-  for (const desk of [authority, platform, rival]) {
-    await desk.visit('tender');
-    await desk.follow(TITLE);
+  for (const clerk of [authority, platform, rival]) {
+    await clerk.visit('tender');
+    await clerk.follow(TITLE);
   }
   await waitsFor(platform, 'Bid');
   const bid = ['tender', 'bid', TITLE, '--price', '950,000.00:CNY', '--file', fileURLToPath(import.meta.url)];

@@ -94,8 +94,8 @@ class Ledger {
     return numbers((await this.sync(options)).received);
   }
 
-  files(shelf = "") {
-    return readdirSync(join(this.to, shelf)).filter((name) => name.startsWith("0"));
+  files(subfolder = "") {
+    return readdirSync(join(this.to, subfolder)).filter((name) => name.startsWith("0"));
   }
 }
 

@@ -30,7 +30,7 @@ void ask_departure(const Watch& watch, const std::vector<Act>& decisions, const 
     for (const std::string& id : affected) {
         const Deal& deal = minutes.deals.at(id);
         if (deal.seller == silent && deal.settled != kNever && !deal.is_periodic() &&
-            deal.sight.is_open() && deal.hearing.since == kNever) {
+            deal.availability.is_open() && deal.hearing.since == kNever) {
             deserted.insert(id);
             ending.attempt(make_act(
                 deal.buyer, "complain { order: '%' reason: 'No answer.' evidence: # }", {id}));
@@ -51,7 +51,8 @@ void ask_departure(const Watch& watch, const std::vector<Act>& decisions, const 
         if (deal.buyer != silent && paid > most + kRounding) {
             findings.push_back({Question::kDeparture, "buyer-stranded", story});
         } else if (deal.buyer == silent && deal.held() != 0 && deal.delivered != kNever &&
-                   deal.sight.until <= ending.watch().now() && !deal.terms->calls().has_price()) {
+                   deal.availability.until <= ending.watch().now() &&
+                   !deal.terms->calls().has_price()) {
             findings.push_back({Question::kDeparture, "seller-stranded", story});
         }
     }

@@ -86,7 +86,7 @@ Ms Ending::keep_promises() {
     Ms next = kNever;
     for (const auto& [id, deal] : watch_.minutes.deals) {
         if (deal.is_periodic() && deal.settled != kNever && !deal.is_undone &&
-            watch_.now() < std::min(deal.sight.until, deal.span_from + 2 * deal.term())) {
+            watch_.now() < std::min(deal.availability.until, deal.span_from + 2 * deal.term())) {
             series.insert(deal.asset());
             next = std::min(next, deal.frequency.length);
         }
@@ -100,7 +100,7 @@ Ms Ending::keep_promises() {
 // The buyer complains if it still can. An office, or else a panel of offices, finds for it.
 void Ending::hear(const Deal& deal) {
     const Names& offices = watch_.cast.offices;
-    if (!deal.sight.is_open() && deal.sight.until > watch_.now()) {
+    if (!deal.availability.is_open() && deal.availability.until > watch_.now()) {
         attempt(make_act(deal.buyer, "complain { order: '%' reason: 'Refused.' evidence: # }",
                          {deal.id}));
     }
@@ -134,13 +134,13 @@ void Ending::wind_up(const Deal& deal, bool is_overdue) {
     if (is_overdue && deal.is_subscription()) {
         approve_editions(deal.asset(), 1);
     }
-    if (is_overdue && (deal.hearing.since != kNever || !deal.sight.is_open())) {
+    if (is_overdue && (deal.hearing.since != kNever || !deal.availability.is_open())) {
         hear(deal);
     }
     if (deal.settled == kNever) {
         Act acceptance = make_act(deal.buyer, "accept_delivery { order: '%' }", {deal.id});
         acceptance.operation.mutable_accept_delivery()->set_received(deal.content);
-        if (deal.sight.is_open()) {
+        if (deal.availability.is_open()) {
             attempt(acceptance);
         }
         if (!attempt_by_any(parties, make_act("", "settle_order { order: '%' }", {deal.id}))) {
@@ -167,8 +167,9 @@ void Ending::play(const std::vector<Act>& decisions) {
             if (deal.held() != 0) {
                 wind_up(deal, watch_.now() > began + kPatience);
             }
-            goes_on |= deal.held() != 0 || (silent_.empty() && deal.sight.until > watch_.now() &&
-                                            watch_.now() < began + kLongestWait);
+            goes_on |=
+                deal.held() != 0 || (silent_.empty() && deal.availability.until > watch_.now() &&
+                                     watch_.now() < began + kLongestWait);
         }
         return goes_on;
     };

@@ -89,7 +89,7 @@ struct Hearing {
 enum class Cause : std::uint8_t { kOther, kOwnAct, kRuling };
 
 // What the ledger answers a buyer's server.
-struct Sight {
+struct Availability {
     Code code = Code::kAccessUnknown;
     Ms until = 0;
 
@@ -159,7 +159,7 @@ struct Deal {
     Hearing hearing;           // all complaints together
     std::vector<Hearing> complaints;
 
-    Sight sight;
+    Availability availability;
     Cause cause = Cause::kOther;
     Code refusal = Code::kOk;  // the first within its term
     Ms promised = 0;           // the term, or less if the seller's own right ends earlier

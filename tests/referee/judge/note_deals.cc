@@ -35,7 +35,7 @@ void enter_order(Minutes& minutes, const Event& event) {
     if (const auto before = minutes.deals.find(order.renews());
         before != minutes.deals.end() && !before->second.is_undone &&
         !minutes.revoked.contains(before->second.licence) &&
-        before->second.sight.until > event.time) {
+        before->second.availability.until > event.time) {
         deal.renews = order.renews();
         deal.span_from = std::max(event.time, before->second.span_from + before->second.term());
     }

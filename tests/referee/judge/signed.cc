@@ -71,7 +71,7 @@ void ask_concession(const Minutes& minutes, const Event& event, const Deal& deal
 }
 
 void ask_servers(const Watch& watch, const Deal& deal, Findings& findings) {
-    if (!deal.sight.is_open() || deal.price == 0 || deal.terms->has_calls()) {
+    if (!deal.availability.is_open() || deal.price == 0 || deal.terms->has_calls()) {
         return;
     }
     for (const auto& [owner, part] : watch.minutes.assets.at(deal.asset()).owners) {

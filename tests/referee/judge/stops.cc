@@ -85,13 +85,13 @@ void ask_stops(Watch& watch, const Event& event, const Deal& closed, Findings& f
         !can_appeal(watch.ledger, event, closed.buyer, closed.asset())) {
         findings.push_back({Question::kStops, "no-appeal",
                             title_of(event.act) + " closed " + title_of(closed) + " with " +
-                                std::string(text(closed.sight.code))});
+                                std::string(text(closed.availability.code))});
     }
 }
 
 // A subscription with periods buys editions, so the question of value covers it.
 void ask_stops(const Watch& watch, const Deal& deal, Findings& findings) {
-    const bool is_kept = deal.sight.until > watch.now();
+    const bool is_kept = deal.availability.until > watch.now();
     const bool is_ruled = deal.cause == Cause::kRuling && deal.is_paid_at_once();
     const bool is_dated = std::ranges::any_of(deal.terms->constraints(), [](const auto& one) {
         return one.left_operand() == "dateTime";

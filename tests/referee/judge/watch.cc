@@ -24,7 +24,7 @@ void note_bar(const Minutes& minutes, Deal& deal, const Event& event, bool was_o
     Weeks& weeks = deal.weeks;
     const bool is_revoked =
         !deal.licence.empty() && operation.revoke_right().grant() == deal.licence;
-    if (deal.sight.is_open()) {
+    if (deal.availability.is_open()) {
         weeks.is_barred_by_buyer = false;
         weeks.lost = kNever;
     } else if (event.act.sender == deal.buyer) {
@@ -111,18 +111,18 @@ std::vector<std::string> Watch::sellers_of(const Deal& deal) const {
 }
 
 // A permission is worth something only if it goes to a server that can have the bytes.
-Sight Watch::ask(const Deal& deal, std::uint32_t edition) const {
+Availability Watch::ask(const Deal& deal, std::uint32_t edition) const {
     const Asset& asset = minutes.assets.at(deal.asset());
     Request request{.server = {},
                     .order = deal.id,
                     .edition = edition,
                     .is_for_calls = deal.terms->has_calls()};
-    Sight sight{Code::kNotHosted};
+    Availability availability{Code::kNotHosted};
     const auto hear = [&](const std::string& server) {
         request.server = server;
         const Answer answer = ledger.access(request);
-        sight.until = std::max(sight.until,
-                               static_cast<Ms>(std::min<std::uint64_t>(answer.until_ms, kNever)));
+        availability.until = std::max(
+            availability.until, static_cast<Ms>(std::min<std::uint64_t>(answer.until_ms, kNever)));
         return answer.code == Code::kAccessUseNeeded ? Code::kOk : answer.code;
     };
     for (const std::string& seller : sellers_of(deal)) {
@@ -132,38 +132,38 @@ Sight Watch::ask(const Deal& deal, std::uint32_t edition) const {
         const bool lacks_bytes = edition != 0 && !deal.is_by_former_owner &&
                                  !asset.owners.contains(seller) &&
                                  asset.editions.at(edition).lacking.contains(seller);
-        if (sight.is_open() || server.empty() || lacks_bytes) {
+        if (availability.is_open() || server.empty() || lacks_bytes) {
             continue;
         }
         if (const Code code = hear(server); code != Code::kAccessUnknown) {
-            sight.code = code;
+            availability.code = code;
         }
     }
-    if (edition == 0 && sight.until == 0) {
+    if (edition == 0 && availability.until == 0) {
         hear(deal.buyer);
     }
-    return sight;
+    return availability;
 }
 
 // A correction stands in for what was delivered, and so does any edition of a subscription.
-Sight Watch::sight_of(const Deal& deal) const {
-    Sight sight = ask(deal, 0);
-    if (sight.is_open() && deal.settled != kNever && sight.until <= now()) {
-        sight.code = Code::kGrantExpired;
+Availability Watch::availability_of(const Deal& deal) const {
+    Availability availability = ask(deal, 0);
+    if (availability.is_open() && deal.settled != kNever && availability.until <= now()) {
+        availability.code = Code::kGrantExpired;
     }
     // The file that a correction has replaced is no substitute for it.
     if (const std::uint32_t correction = correction_of(minutes.assets.at(deal.asset()), deal);
-        minutes.is_exact && correction != 0 && sight.until > now() &&
+        minutes.is_exact && correction != 0 && availability.until > now() &&
         ask(deal, correction).code == Code::kEditionStopped) {
-        return {Code::kEditionStopped, sight.until};
+        return {Code::kEditionStopped, availability.until};
     }
-    if (sight.is_open() || sight.until <= now() || deal.terms->has_calls()) {
-        return sight;
+    if (availability.is_open() || availability.until <= now() || deal.terms->has_calls()) {
+        return availability;
     }
     const auto& editions = minutes.assets.at(deal.asset()).editions;
     // Unless an edition was recalled, the refusal is about the licence as a whole.
     if (std::ranges::none_of(editions | std::views::values, &Edition::is_recalled)) {
-        return sight;
+        return availability;
     }
     for (const auto& [number, edition] : editions) {
         const bool is_history =
@@ -173,17 +173,17 @@ Sight Watch::sight_of(const Deal& deal) const {
         }
         const Code code = ask(deal, number).code;
         if (code == Code::kOk) {
-            return {Code::kOk, sight.until};
+            return {Code::kOk, availability.until};
         }
-        if (code == sight.code && code != Code::kEditionStopped && !edition.is_recalled) {
+        if (code == availability.code && code != Code::kEditionStopped && !edition.is_recalled) {
             break;
         }
     }
-    return sight;
+    return availability;
 }
 
 void Watch::collect_editions(Deal& deal, std::uint32_t first) {
-    const bool is_closed = !deal.sight.is_open() && deal.weeks.running.empty();
+    const bool is_closed = !deal.availability.is_open() && deal.weeks.running.empty();
     // An owed edition may still appear when the whole price has been paid out.
     const bool is_paid_out = minutes.is_exact && deal.is_periodic() && deal.held() == 0;
     if ((is_closed && !is_paid_out) || deal.terms->has_calls()) {
@@ -216,16 +216,16 @@ std::vector<const Deal*> Watch::look(const Event& event) {
             (subject != nullptr && !subject->buys_title && subject->buyer != deal.buyer)) {
             continue;
         }
-        const bool was_open = deal.sight.is_open();
-        deal.sight = sight_of(deal);
+        const bool was_open = deal.availability.is_open();
+        deal.availability = availability_of(deal);
         note_bar(minutes, deal, event, was_open);
         look_at_weeks(deal, is_official || subject == &deal || operation.has_change_edition());
-        if (was_open && !deal.sight.is_open()) {
+        if (was_open && !deal.availability.is_open()) {
             closed.push_back(&deal);
             deal.last_open = now();
             deal.cause = event.act.signers.contains(deal.buyer) ? Cause::kOwnAct : Cause::kOther;
         }
-        if (deal.sight.is_open()) {
+        if (deal.availability.is_open()) {
             deal.cause = Cause::kOther;
         } else if (is_official && is_ruling(operation) && deal.cause != Cause::kOwnAct) {
             deal.cause = Cause::kRuling;
@@ -250,7 +250,8 @@ Ms Watch::next_change(const Deal& deal, Ms latest) {
     const auto differs_at = [&](Ms moment) {
         const Fork fork(ledger);
         ledger.wait(static_cast<std::uint64_t>(moment - now()));
-        return sight_of(deal).is_open() != deal.sight.is_open() || have_weeks_changed(deal);
+        return availability_of(deal).is_open() != deal.availability.is_open() ||
+               have_weeks_changed(deal);
     };
     Ms earliest = now();
     if (!differs_at(latest - 1)) {
@@ -266,7 +267,7 @@ Ms Watch::next_change(const Deal& deal, Ms latest) {
 
 // A renewal's own time begins when the terms before it are over.
 void Watch::count_time(Deal& deal, Ms time) {
-    if (deal.sight.is_open()) {
+    if (deal.availability.is_open()) {
         deal.last_open = now() + time;
     }
     if (now() < std::min(deal.settled, deal.accept_by)) {
@@ -275,21 +276,23 @@ void Watch::count_time(Deal& deal, Ms time) {
     bool overtakes = false;
     for (Deal* before = &deal; !before->renews.empty();) {
         before = &minutes.deals.at(before->renews);
-        if (!before->sight.is_open() && !before->is_undone &&
+        if (!before->availability.is_open() && !before->is_undone &&
             minutes.revoked.contains(before->licence)) {
-            before->carried += deal.sight.is_open() && deal.renews == before->id ? time : 0;
+            before->carried += deal.availability.is_open() && deal.renews == before->id ? time : 0;
             deal.forgone += time;
             return;
         }
-        if (before->sight.is_open() || (before->sight.until > now() && !before->is_undone)) {
+        if (before->availability.is_open() ||
+            (before->availability.until > now() && !before->is_undone)) {
             // An earlier term may wait for a file of its own. The renewal then serves this time, unless another term does.
-            if (deal.sight.is_open() && !before->sight.is_open() && before->is_paid_at_once()) {
+            if (deal.availability.is_open() && !before->availability.is_open() &&
+                before->is_paid_at_once()) {
                 overtakes = true;
                 continue;
             }
-            if (!deal.sight.is_open()) {
+            if (!deal.availability.is_open()) {
                 // Only an earlier term that is paid for, and stopped too, regains this time itself.
-                const bool is_regained = !before->sight.is_open() && before->price != 0;
+                const bool is_regained = !before->availability.is_open() && before->price != 0;
                 deal.refused += is_regained ? time_in_span(deal, now(), time) : time;
             }
             // What a ruling adds to an earlier term may overlap this one.
@@ -302,10 +305,10 @@ void Watch::count_time(Deal& deal, Ms time) {
         deal.ahead += time;
     } else if (deal.settled == kNever || deal.cause == Cause::kOwnAct) {
         deal.forgone += time;
-    } else if (deal.sight.is_open()) {
+    } else if (deal.availability.is_open()) {
         deal.served += time;
     } else if (left > 0) {
-        deal.refusal = deal.refused == 0 ? deal.sight.code : deal.refusal;
+        deal.refusal = deal.refused == 0 ? deal.availability.code : deal.refusal;
         deal.refused += std::min(time, left);
     }
 }
@@ -315,11 +318,13 @@ void Watch::wait(Ms time) {
         std::vector<Deal*> running;
         Ms next = end;
         for (auto& [id, deal] : minutes.deals) {
-            if (is_watched(deal) && (deal.sight.is_open() || deal.sight.until > now() ||
-                                     deal.settled == kNever || has_weeks(deal))) {
+            if (is_watched(deal) &&
+                (deal.availability.is_open() || deal.availability.until > now() ||
+                 deal.settled == kNever || has_weeks(deal))) {
                 running.push_back(&deal);
-                for (const Ms moment : {deal.sight.until, std::min(deal.settled, deal.accept_by),
-                                        next_look_at_weeks(deal)}) {
+                for (const Ms moment :
+                     {deal.availability.until, std::min(deal.settled, deal.accept_by),
+                      next_look_at_weeks(deal)}) {
                     next = moment > now() ? std::min(next, moment) : next;
                 }
             }
@@ -335,10 +340,10 @@ void Watch::wait(Ms time) {
         }
         ledger.wait(static_cast<std::uint64_t>(next - now()));
         for (Deal* deal : running) {
-            const bool was_open = deal->sight.is_open();
-            deal->sight = sight_of(*deal);
+            const bool was_open = deal->availability.is_open();
+            deal->availability = availability_of(*deal);
             look_at_weeks(*deal, /*asks_each=*/false);
-            if (!was_open && deal->sight.is_open()) {
+            if (!was_open && deal->availability.is_open()) {
                 deal->cause = Cause::kOther;
                 collect_editions(*deal, 1);
             }

@@ -27,8 +27,8 @@ class Watch {
 
   private:
     [[nodiscard]] std::vector<std::string> sellers_of(const Deal& deal) const;
-    [[nodiscard]] Sight ask(const Deal& deal, std::uint32_t edition) const;
-    [[nodiscard]] Sight sight_of(const Deal& deal) const;
+    [[nodiscard]] Availability ask(const Deal& deal, std::uint32_t edition) const;
+    [[nodiscard]] Availability availability_of(const Deal& deal) const;
     [[nodiscard]] Ms next_change(const Deal& deal, Ms latest);
     void collect_editions(Deal& deal, std::uint32_t first);
     void count_time(Deal& deal, Ms time);

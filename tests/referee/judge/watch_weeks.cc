@@ -147,7 +147,7 @@ Ms Watch::next_look_at_weeks(Deal& deal) const {
 
 // Only the licence's expiry could take the right to complain away.
 void Watch::try_complaint(Deal& deal, Ms time) {
-    if (deal.weeks.running.empty() || deal.sight.code != Code::kGrantExpired ||
+    if (deal.weeks.running.empty() || deal.availability.code != Code::kGrantExpired ||
         deal.hearing.since != kNever || !deal.is_owed_periods()) {
         return;
     }
@@ -169,7 +169,7 @@ void Watch::count_weeks(Deal& deal, Ms time) {
             weeks.ended.emplace(number, now() + time - (open - kOneWeek));
         }
     }
-    if (!deal.sight.is_open() && deal.sight.code != Code::kGrantExpired) {
+    if (!deal.availability.is_open() && deal.availability.code != Code::kGrantExpired) {
         weeks.delay += time;
         weeks.was_barred = true;
     }
@@ -193,13 +193,14 @@ void Watch::count_standing(Deal& deal, Ms time) {
     }
     if (deal.settled == kNever) {
         deal.weeks.stood.push_back(
-            {newest, from, until, deal.sight.is_open() && !editions.at(newest).is_recalled});
+            {newest, from, until, deal.availability.is_open() && !editions.at(newest).is_recalled});
         return;
     }
     // The buyer's own complaint only postpones an edition's week. The ruling says what is refunded for that time.
     const Code code = ask(deal, newest).code;
-    const bool is_postponed = code == Code::kSubscriptionDisputed &&
-                              (deal.sight.is_open() || deal.sight.code == Code::kEditionStopped);
+    const bool is_postponed =
+        code == Code::kSubscriptionDisputed &&
+        (deal.availability.is_open() || deal.availability.code == Code::kEditionStopped);
     if (code == Code::kOk || is_postponed || deal.weeks.is_barred_by_buyer) {
         deal.weeks.stood.push_back({newest, from, until});
     }

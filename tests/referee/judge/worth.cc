@@ -82,7 +82,7 @@ Worth worth_of_service(const Minutes& minutes, const Deal& deal, Ms time) {
                       continues(minutes, meter.deal, deal) &&
                       meter.opened < deal.placed + deal.term() && deal.hearing.since == kNever;
         has_answered |= meter.claimed != 0 && continues(minutes, meter.deal, deal) &&
-                        (meter.deal == deal.id || meter.opened <= deal.sight.until);
+                        (meter.deal == deal.id || meter.opened <= deal.availability.until);
     }
     const Fen used = deal.uses() != 0 ? part_of(deal, static_cast<double>(calls),
                                                 static_cast<double>(deal.uses()))

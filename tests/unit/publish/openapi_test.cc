@@ -1,4 +1,4 @@
-// Goal: a service's document becomes routes and parameters, and gives nothing redactor away. Method: small documents of each dialect.
+// Goal: a service's document becomes routes and parameters, and gives nothing internal away. Method: small documents of each dialect.
 #include <fmt/format.h>
 
 #include <string>
