@@ -8,7 +8,7 @@
 //
 // Example: a subscription to a daily series runs from noon on 1 March to noon on 31 March. The
 // edition dated 20 March is included if it is recorded before noon on 7 April, even if an office
-// approves it later.
+// approves it later. That deadline is the end of the term plus the week for inspection.
 #pragma once
 
 #include <cstdint>

@@ -4,7 +4,7 @@
 //
 // Example: an owner of 33.33% has granted an outside operator the asset at a rate of 60%, so it is
 // due 1,999.8 basis points. A split that gives it 1,998 is refused. One that gives it 1,999 passes,
-// and is stored with 2,000 at the seller's expense.
+// and is stored with 2,000 at the seller's expense, if the other owners' parts are in proportion.
 #pragma once
 
 #include <string>

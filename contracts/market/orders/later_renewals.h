@@ -3,7 +3,7 @@
 // time for free. Pure.
 //
 // Example: a licence runs until day 30, and its renewal until day 60. The first is refunded and
-// ends on day 10, so the renewal now ends on day 40.
+// ends on day 10, so the renewal now ends on day 40. An exclusive renewal does not move.
 #pragma once
 
 #include <string>

@@ -8,7 +8,7 @@
 //
 // Example: A owns 70% and B 30%, and A makes itself the seller without B's signature. Tax takes 10%
 // of the price. B must get 30% of the other 90%, which is 27%, even if the grant's royalty would
-// give it only 3%. A keeps 63%.
+// give it only 3%. A keeps 63%. A listing that gives B only the 3% is refused.
 #pragma once
 
 #include <string>

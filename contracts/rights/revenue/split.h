@@ -54,7 +54,7 @@ Earning passed_to_owners(const Earning& earning);
 
 // `divide` returns one part for each share, in order, and the parts sum to `price`. A share of the
 // owners together gives one part for each owner. If n co-owners divide less than n * n minor units,
-// they take turns at being rounded up. For that, `turn` numbers a series of payments from 1.
+// they take turns at being rounded up, provided that `turn` numbers a series of payments from 1.
 using Parts = std::vector<wire::SettlementPart>;
 Parts divide(Amount price, const wire::Split& split, std::uint64_t turn = 0);
 
