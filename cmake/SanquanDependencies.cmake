@@ -40,6 +40,9 @@ pkg_check_modules(LIBPQ REQUIRED IMPORTED_TARGET libpq)
 pkg_check_modules(ARCHIVES REQUIRED IMPORTED_TARGET libarchive)
 pkg_check_modules(SPREADSHEETS REQUIRED IMPORTED_TARGET libzip pugixml)
 pkg_check_modules(OLD_SPREADSHEETS REQUIRED IMPORTED_TARGET libgsf-1 libxml-2.0)
+# Debian 13's GLib adds -pthread. glibc no longer needs it, and gcc would reject the precompiled headers, which are made without it.
+list(REMOVE_ITEM OLD_SPREADSHEETS_CFLAGS_OTHER -pthread)
+set_property(TARGET PkgConfig::OLD_SPREADSHEETS PROPERTY INTERFACE_COMPILE_OPTIONS ${OLD_SPREADSHEETS_CFLAGS_OTHER})
 pkg_check_modules(WORKBOOKS QUIET IMPORTED_TARGET xlsxwriter)
 if(NOT TARGET PkgConfig::WORKBOOKS) # Debian 13's module requires minizip's, which its package does not bring
   find_library(XLSXWRITER_LIBRARY xlsxwriter REQUIRED)
