@@ -8,6 +8,7 @@ SANQUAN_YEAR_SEED plays another year, and SANQUAN_LONG several.
 
 from __future__ import annotations
 
+import datetime
 import os
 import random
 from collections.abc import Callable
@@ -15,7 +16,6 @@ from collections.abc import Callable
 from deal_cases import agrees_with_statements
 from fast_clock import HOUR, fast_clock, hours_since
 from network import LONG, Failure, expect
-from simulated_bank import days_ago
 from trade_fixture import BUYER, SELLER, Trade
 from year_bank import YearBank
 from year_model import Plan, Product, Subscription
@@ -24,7 +24,7 @@ from year_players import EXCHANGE, LEADER, SECRECY, SECTOR, Market, money
 # No term is a multiple of a turn, so no deadline is near the moment of a command, however slow the machine is.
 TURN_DAYS, TURNS = 28, 13
 LAST_DAYS = 400  # after the year, so that every licence ends
-ALL_DAYS = TURNS * TURN_DAYS + LAST_DAYS
+FIRST_DAY = datetime.date(2024, 11, 27)
 SELLERS, BUYERS = (SELLER, "lake-port"), (BUYER, "hill-farm", "city-buses")
 FUNDS = 100_000_000  # fen, of each buyer
 FEE_BASIS_POINTS = 300
@@ -37,7 +37,7 @@ EXPECTED_ADVICE = {"approve", "holding-ends", "trial-ends", "private-offer", "pu
 class Year:
     def __init__(self, trade: Trade, seed: int) -> None:
         self.trade, self.market, self.dice = trade, Market(trade), random.Random(seed)
-        self.bank = YearBank(self.market, seed, days_ago(ALL_DAYS))
+        self.bank = YearBank(self.market, seed, FIRST_DAY)
         self.pauses: dict[str, int] = {}  # by seller: the day on which it is back
 
     def begin(self) -> None:
@@ -256,7 +256,7 @@ class Year:
 
 def play_year(bin_dir: str, seed: int) -> set[str]:
     """The kinds of advice that the players followed."""
-    with fast_clock(bin_dir, hours=hours_since("2026-12-31") + ALL_DAYS * 24) as advance, Trade(bin_dir) as trade:
+    with fast_clock(bin_dir, hours_since(str(FIRST_DAY))) as advance, Trade(bin_dir) as trade:
         year = Year(trade, seed)
         try:
             year.play(advance)
