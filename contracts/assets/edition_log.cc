@@ -15,6 +15,7 @@
 #include "contracts/rights/asset_rules.h"
 #include "contracts/rights/editions/calendar.h"
 #include "contracts/rights/editions/editions.h"
+#include "contracts/rights/editions/repeats.h"
 #include "ledger/base/limits.h"
 #include "ledger/model/dataset_rules.h"
 #include "ledger/model/edition_keys.h"
@@ -245,6 +246,7 @@ void EditionLog::revise(const wire::EditionRecord& edition) {
 }
 
 void EditionLog::link(const wire::EditionRecord& edition, bool is_held) {
+    note_repeated_content(overlay_, context_, edition);
     wire::EditionLinkRecord record;
     record.set_asset(code_);
     record.set_edition(

@@ -8,6 +8,7 @@
 #include "contracts/rights/asset_records.h"
 #include "contracts/rights/editions/earlier_content.h"
 #include "contracts/rights/editions/editions.h"
+#include "contracts/rights/editions/repeats.h"
 #include "contracts/rights/grants/bought.h"
 #include "contracts/rights/grants/paid.h"
 #include "contracts/rights/grants/use_chain.h"
@@ -45,21 +46,23 @@ Way way_of_taking(const ReadView& view, const Context& context, const std::vecto
                                                                        : Way::kPaidDownload;
 }
 
-bool was_corrected(const ReadView& view, const wire::OrderRecord& order) {
+bool was_corrected(const ReadView& view, const Context& context, const wire::OrderRecord& order) {
     const std::string& code = order.asset();
-    const auto edition = find_edition(view, code, edition_with(view, code, order.delivered()));
+    const auto edition =
+        find_edition(view, code, delivered_edition(view, context, order, order.delivered()));
     return edition && edition->replaced_by() != 0 && is_live_data(view, code);
 }
 
 // Replaces a stopped file by its latest correction, because the licence's term runs again once a
 // correction is published.
-Bytes corrected_if_stopped(const ReadView& view, const Context& context, const std::string& code,
-                           const Bytes& content) {
+Bytes corrected_if_stopped(const ReadView& view, const Context& context,
+                           const wire::OrderRecord& order, const Bytes& content) {
+    const std::string& code = order.asset();
     if (!context.has(Change::kCorrectionsServeRegainedTime) ||
         require_released(view, code, content).passed()) {
         return content;
     }
-    const auto edition = find_edition(view, code, edition_with(view, code, content));
+    const auto edition = find_edition(view, code, delivered_edition(view, context, order, content));
     const auto latest =
         edition ? find_edition(view, code, original_of(view, *edition).latest()) : edition;
     return latest ? latest->content() : content;
@@ -73,9 +76,9 @@ Bytes content_in_use(const ReadView& view, const Context& context, const wire::O
         return licensed_content(view, context, order);
     }
     if (!exists<tables::CallOffer>(view, order.listing())) {
-        return was_corrected(view, order)
+        return was_corrected(view, context, order)
                    ? Bytes()
-                   : corrected_if_stopped(view, context, order.asset(),
+                   : corrected_if_stopped(view, context, order,
                                           licensed_content(view, context, order));
     }
     return is_live_data(view, order.asset()) ? Bytes() : peek_asset(view, order.asset())->content();

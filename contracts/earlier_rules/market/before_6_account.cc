@@ -168,7 +168,9 @@ void add_stops_of_newest_before_6(const ReadView& view, const std::string& code,
          ++back) {
         const auto edition = find_edition(view, code, count - back);
         if (edition && adds_to_series(view, *edition)) {
-            for (const Span& stop : stops_of_edition(view, code, edition->content())) {
+            for (const Span& stop :
+                 stops_of_edition(view, code, edition->content(),
+                                  edition_with(view, code, edition->content()))) {
                 stops.push_back(
                     {std::max(stop.from, edition->published_ms()), std::min(stop.until, next_ms)});
             }

@@ -20,6 +20,7 @@
 #include "contracts/rights/editions/calendar.h"
 #include "contracts/rights/editions/earlier_content.h"
 #include "contracts/rights/editions/editions.h"
+#include "contracts/rights/editions/repeats.h"
 
 namespace sanquan::contracts {
 namespace {
@@ -27,7 +28,7 @@ namespace {
 // BOUND: the renewals that one question follows back.
 constexpr std::size_t kRenewalsBackMax = 1024;
 
-// An order without an edition's number delivers the registered content. A later repeat of those bytes is not what it bought.
+// Rules version 5 recognises only a repeat of the registered content, and only in a later block than the order.
 bool repeats_first_edition(const ReadView& view, const wire::OrderRecord& order,
                            std::uint32_t number) {
     if (number <= 1) {
@@ -47,9 +48,11 @@ std::uint32_t ordered_original(const ReadView& view, const Context& now,
         const auto asset = peek_existing<tables::Asset>(view, order.asset());
         const Bytes content =
             order.delivered().empty() ? ordered_content(view, order, *asset) : order.delivered();
-        number = edition_with(view, order.asset(), content);
+        number = delivered_edition(view, now, order, content);
         number = number == 0 && content == asset->content() ? 1 : number;
-        if (now.has(Change::kOrdersHaveAccounts) && repeats_first_edition(view, order, number)) {
+        if (now.has(Change::kOrdersHaveAccounts) &&
+            !now.has(Change::kCorrectionsServeRegainedTime) &&
+            repeats_first_edition(view, order, number)) {
             number = 1;
         }
     }

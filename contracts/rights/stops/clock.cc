@@ -12,6 +12,7 @@
 #include "contracts/money/deposit_records.h"
 #include "contracts/rights/asset_records.h"
 #include "contracts/rights/editions/editions.h"
+#include "contracts/rights/editions/repeats.h"
 #include "contracts/rights/editions/succession.h"
 #include "contracts/rights/grants/paid.h"
 #include "contracts/rights/stops/data_stops.h"
@@ -39,6 +40,7 @@ struct Purchase {
     std::vector<Bytes> sellers =
         {};  // the keys of the seller and, for priced calls, of the listing
     bool is_for_calls = false;
+    Shared<wire::OrderRecord> order = nullptr;
 };
 
 Purchase purchase_of(const ReadView& view, const wire::GrantRecord& licence) {
@@ -52,8 +54,12 @@ Purchase purchase_of(const ReadView& view, const wire::GrantRecord& licence) {
         sellers.push_back(keys::listing(order->listing()));
     }
     // Calls are answered from the present content, so no stop of earlier content refuses them.
-    return {order->placed_ms(), term_start(licence, *order), calls ? Bytes() : order->delivered(),
-            std::move(sellers), calls != nullptr};
+    return {order->placed_ms(),
+            term_start(licence, *order),
+            calls ? Bytes() : order->delivered(),
+            std::move(sellers),
+            calls != nullptr,
+            order};
 }
 
 // The gate allowed the purchase, so a stop of the data that began before it does not apply to this
@@ -132,9 +138,11 @@ Spans stops_of_files(const ReadView& view, const Context& context, const wire::G
     if (find_deposit(view, licence.order()) || awaits_deposit(view, licence.order())) {
         return spans;
     }
-    add_spans(stops_of_edition(view, code, purchase.delivered), spans);
+    const std::uint32_t number =
+        delivered_edition(view, context, *purchase.order, purchase.delivered);
+    add_spans(stops_of_edition(view, code, purchase.delivered, number), spans);
     if (purchase.delivered != peek_asset(view, code)->content()) {
-        const auto edition = find_edition(view, code, edition_with(view, code, purchase.delivered));
+        const auto edition = find_edition(view, code, number);
         // A verdict on a single file refuses its whole licence, corrections too.
         const Span uncorrected{0, is_live_data(view, code) && edition && edition->replaced_by() != 0
                                       ? edition->replaced_ms()

@@ -6,7 +6,7 @@
 #include "contracts/core/records.h"
 #include "contracts/rights/asset_records.h"
 #include "contracts/rights/asset_rules.h"
-#include "contracts/rights/editions/editions.h"
+#include "ledger/codec/edition.pb.h"
 #include "ledger/codec/state_party.pb.h"
 #include "ledger/model/delivery_keys.h"
 #include "ledger/model/edition_keys.h"
@@ -39,8 +39,8 @@ Shared<wire::HostedRecord> present_hosting(const ReadView& view, std::string_vie
 
 }  // namespace
 
-Spans stops_of_edition(const ReadView& view, std::string_view code, ByteView content) {
-    std::uint32_t number = edition_with(view, code, content);
+Spans stops_of_edition(const ReadView& view, std::string_view code, ByteView content,
+                       std::uint32_t number) {
     if (number == 0) {
         return spans_of(view, keys::content(content));
     }

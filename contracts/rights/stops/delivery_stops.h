@@ -15,8 +15,9 @@
 namespace sanquan::contracts {
 
 // Returns the times when an office had stopped this content. Once a correction has replaced it, the
-// correction's stops count instead.
-Spans stops_of_edition(const ReadView& view, std::string_view code, ByteView content);
+// correction's stops count instead. `number` is the content's edition, or 0 if it has no record.
+Spans stops_of_edition(const ReadView& view, std::string_view code, ByteView content,
+                       std::uint32_t number);
 
 // The key of the role that the host's offer rests on.
 Bytes hosting_role(std::string_view host, const wire::HostServiceRecord& offer);
