@@ -125,7 +125,15 @@ Availability Watch::ask(const Deal& deal, std::uint32_t edition) const {
             availability.until, static_cast<Ms>(std::min<std::uint64_t>(answer.until_ms, kNever)));
         return answer.code == Code::kAccessUseNeeded ? Code::kOk : answer.code;
     };
-    for (const std::string& seller : sellers_of(deal)) {
+    std::vector<std::string> sellers = sellers_of(deal);
+    // The present owners may serve a correction that the seller of a single file never had.
+    if (minutes.is_exact && !deal.is_subscription() && edition != 0 &&
+        asset.editions.at(edition).lacking.contains(deal.seller)) {
+        for (const auto& owner : asset.owners | std::views::keys) {
+            sellers.push_back(owner);
+        }
+    }
+    for (const std::string& seller : sellers) {
         const bool is_hosted = !request.is_for_calls && asset.servers.contains(seller);
         const std::string& server = is_hosted ? asset.servers.at(seller) : seller;
         // Whoever buys an asset back gets its editions like any other new owner.
