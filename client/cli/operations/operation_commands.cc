@@ -229,6 +229,9 @@ std::string footer_of(const Context& context, const OperationCommand& command) {
 void add_one(Subcommand& group, Context& context, const OperationCommand& command) {
     auto* app = group.add_subcommand(std::string(command.name),
                                      context.say(command.about, command.about_zh));
+    if (!app->keeps_options()) {
+        return;  // making its example takes long too
+    }
     const auto typed = std::make_shared<Typed>();
     typed->fields = no_fields(command);
     for (std::size_t i = 0; i < command.fields.size(); ++i) {
@@ -260,7 +263,7 @@ void add_operation_commands(Subcommand& app, Context& context) {
         group->require_subcommand(1);
         for (const OperationCommand& command : operation_commands()) {
             if (command.group == one.name) {
-                if (!group->has_subcommands()) {
+                if (group->keeps_options() && !group->has_subcommands()) {
                     group->footer(footer_of(context, command) + stages_in_files(context, one));
                 }
                 add_one(*group, context, command);

@@ -210,14 +210,18 @@ int parse_and_run(CLI::App& app, Context& context, int argc, const char* const* 
 
 }  // namespace
 
-std::unique_ptr<Subcommand> add_commands(CLI::App& parser, Context& context) {
+std::unique_ptr<Subcommand> add_commands(CLI::App& parser, Context& context,
+                                         std::span<const char* const> line) {
+    if (std::ranges::count(line, std::string_view("completion")) != 0) {
+        line = {};  // its script lists the options of all commands
+    }
     parser.formatter(std::make_shared<HelpPage>(context));
     parser.option_defaults()->always_capture_default();  // the help page says them
     add_global_flags(parser, context);
     parser.footer(example_footer(context, kExamples) + context.say(kExitCodes, kExitCodesZh));
     parser.require_subcommand(1);
     parser.fallthrough();
-    auto root = std::make_unique<Subcommand>(parser, context.chinese);
+    auto root = std::make_unique<Subcommand>(parser, context.chinese, line);
     Subcommand& app = *root;
     add_all_commands(app, context);
     add_completion_command(parser, app, context);
@@ -247,7 +251,7 @@ int run_program(int argc, const char* const* argv) {
         context.columns = size.ws_col;
     }
     try {
-        const auto commands = add_commands(app, context);
+        const auto commands = add_commands(app, context, {argv, argv + argc});
         if (argc <= 1) {
             std::cout << app.help();
             return static_cast<int>(ExitCode::kUsage);

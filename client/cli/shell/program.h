@@ -2,6 +2,7 @@
 #pragma once
 
 #include <memory>
+#include <span>
 #include <string_view>
 #include <vector>
 
@@ -22,7 +23,9 @@ std::string_view build_id();
 void add_all_commands(Subcommand& app, Context& context);
 
 // Adds the global flags and every command. `context` and the result must live while the parser runs.
-std::unique_ptr<Subcommand> add_commands(CLI::App& parser, Context& context);
+// With a `line`, only the commands that it names get their options.
+std::unique_ptr<Subcommand> add_commands(CLI::App& parser, Context& context,
+                                         std::span<const char* const> line = {});
 
 // Runs one command line and answers its exit code (command.h, ExitCode); 1 for what no command foresaw.
 int run_program(int argc, const char* const* argv);

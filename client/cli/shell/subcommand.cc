@@ -1,49 +1,74 @@
 #include "client/cli/shell/subcommand.h"
 
 #include <CLI/CLI.hpp>
+#include <algorithm>
 #include <type_traits>
 #include <utility>
 
 namespace sanquan::cli {
 
-Option* Option::required(bool is_required) { return after(option_.required(is_required)); }
-Option* Option::needs(Option* other) { return after(option_.needs(&other->option_)); }
-Option* Option::needs(const std::string& name) { return after(option_.needs(name)); }
-Option* Option::excludes(Option* other) { return after(option_.excludes(&other->option_)); }
-Option* Option::excludes(const std::string& name) { return after(option_.excludes(name)); }
-Option* Option::expected(int count) { return after(option_.expected(count)); }
-Option* Option::expected(int least, int most) { return after(option_.expected(least, most)); }
-Option* Option::allow_extra_args(bool allowed) { return after(option_.allow_extra_args(allowed)); }
-Option* Option::delimiter(char separator) { return after(option_.delimiter(separator)); }
+Option* Option::required(bool is_required) {
+    return apply([&] { option_->required(is_required); });
+}
+Option* Option::needs(Option* other) {
+    return apply([&] { option_->needs(other->option_); });
+}
+Option* Option::needs(const std::string& name) {
+    return apply([&] { option_->needs(name); });
+}
+Option* Option::excludes(Option* other) {
+    return apply([&] { option_->excludes(other->option_); });
+}
+Option* Option::excludes(const std::string& name) {
+    return apply([&] { option_->excludes(name); });
+}
+Option* Option::expected(int count) {
+    return apply([&] { option_->expected(count); });
+}
+Option* Option::expected(int least, int most) {
+    return apply([&] { option_->expected(least, most); });
+}
+Option* Option::allow_extra_args(bool allowed) {
+    return apply([&] { option_->allow_extra_args(allowed); });
+}
+Option* Option::delimiter(char separator) {
+    return apply([&] { option_->delimiter(separator); });
+}
 Option* Option::one_of(const std::vector<std::string>& words) {
-    return after(option_.check(CLI::IsMember(words)));
+    return apply([&] { option_->check(CLI::IsMember(words)); });
 }
 Option* Option::one_of_any_case(const std::vector<std::string>& words) {
-    return after(option_.transform(CLI::IsMember(words, CLI::ignore_case)));
+    return apply([&] { option_->transform(CLI::IsMember(words, CLI::ignore_case)); });
 }
 Option* Option::in_range(int least, int most) {
-    return after(option_.check(CLI::Range(least, most)));
+    return apply([&] { option_->check(CLI::Range(least, most)); });
 }
 Option* Option::in_range(unsigned least, unsigned most) {
-    return after(option_.check(CLI::Range(least, most)));
+    return apply([&] { option_->check(CLI::Range(least, most)); });
 }
 Option* Option::not_negative() {
-    return after(option_.check(CLI::NonNegativeNumber.description("")));
+    return apply([&] { option_->check(CLI::NonNegativeNumber.description("")); });
 }
 Option* Option::check(std::function<std::string(const std::string&)> problem,
                       const std::string& kind) {
-    return after(option_.check(CLI::Validator(std::move(problem), kind)));
+    return apply([&] { option_->check(CLI::Validator(std::move(problem), kind)); });
 }
 Option* Option::transform(const std::function<std::string(std::string)>& change) {
-    return after(option_.transform(change));
+    return apply([&] { option_->transform(change); });
 }
 Option* Option::each(const std::function<void(std::string)>& visit) {
-    return after(option_.each(visit));
+    return apply([&] { option_->each(visit); });
 }
-Option* Option::description(const std::string& text) { return after(option_.description(text)); }
-Option* Option::option_text(const std::string& text) { return after(option_.option_text(text)); }
-Option* Option::default_str(const std::string& text) { return after(option_.default_str(text)); }
-std::size_t Option::count() const { return option_.count(); }
+Option* Option::description(const std::string& text) {
+    return apply([&] { option_->description(text); });
+}
+Option* Option::option_text(const std::string& text) {
+    return apply([&] { option_->option_text(text); });
+}
+Option* Option::default_str(const std::string& text) {
+    return apply([&] { option_->default_str(text); });
+}
+std::size_t Option::count() const { return option_ == nullptr ? 0 : option_->count(); }
 
 OptionRule mandatory() {
     return [](Option& option) { option.required(); };
@@ -69,6 +94,20 @@ OptionRule from_to(unsigned least, unsigned most) {
 
 std::string examples_text(bool is_chinese, const std::string& lines) {
     return (is_chinese ? "示例：\n  " : "Example:\n  ") + lines + '\n';
+}
+
+Subcommand::Subcommand(CLI::App& app, bool is_chinese, std::span<const char* const> line)
+    : app_(app), is_chinese_(is_chinese), line_(line) {
+    for (const CLI::App* one = &app; one->get_parent() != nullptr; one = one->get_parent()) {
+        keeps_options_ &=
+            line.empty() || std::find(line.begin(), line.end(), one->get_name()) != line.end();
+    }
+}
+
+template <typename Declare>
+Option* Subcommand::keep_option(const Declare& declare) {
+    return options_.emplace_back(std::make_unique<Option>(keeps_options_ ? declare() : nullptr))
+        .get();
 }
 
 Subcommand* Subcommand::add_command(const char* name, const char* english, const char* chinese,
@@ -126,29 +165,31 @@ Option* Subcommand::bind(const std::string& names, OptionVariable variable,
             return app_.add_option(names, *value, about);
         }
     };
-    return keep(std::visit(declare, variable));
+    return keep_option([&] { return std::visit(declare, variable); });
 }
 
 Option* Subcommand::add_option_function(const std::string& names,
                                         const std::function<void(const std::string&)>& take,
                                         const std::string& about) {
-    return keep(app_.add_option_function<std::string>(names, take, about));
+    return keep_option([&] { return app_.add_option_function<std::string>(names, take, about); });
 }
 
 Option* Subcommand::add_flag(const std::string& names, const std::string& about) {
-    return keep(app_.add_flag(names, about));
+    return keep_option([&] { return app_.add_flag(names, about); });
 }
 
 Option* Subcommand::add_flag(const std::string& names, bool& variable, const std::string& about) {
-    return keep(app_.add_flag(names, variable, about));
+    return keep_option([&] { return app_.add_flag(names, variable, about); });
 }
 
 Option* Subcommand::add_flag_callback(const std::string& names, std::function<void()> on_flag,
                                       const std::string& about) {
-    return keep(app_.add_flag_callback(names, std::move(on_flag), about));
+    return keep_option([&] { return app_.add_flag_callback(names, std::move(on_flag), about); });
 }
 
-Option* Subcommand::get_option(const std::string& name) { return keep(app_.get_option(name)); }
+Option* Subcommand::get_option(const std::string& name) {
+    return keep_option([&] { return app_.get_option(name); });
+}
 
 bool Subcommand::has_option(const std::string& name) const {
     return app_.get_option_no_throw(name) != nullptr;
@@ -163,12 +204,8 @@ std::string Subcommand::get_footer() const { return app_.get_footer(); }
 
 void Subcommand::callback(std::function<void()> body) { app_.callback(std::move(body)); }
 
-Option* Subcommand::keep(CLI::Option* option) {
-    return options_.emplace_back(std::make_unique<Option>(*option)).get();
-}
-
 Subcommand* Subcommand::keep(CLI::App* app) {
-    return subcommands_.emplace_back(std::make_unique<Subcommand>(*app, is_chinese_)).get();
+    return subcommands_.emplace_back(std::make_unique<Subcommand>(*app, is_chinese_, line_)).get();
 }
 
 }  // namespace sanquan::cli

@@ -1,6 +1,7 @@
 // How a command declares itself and its options. Rows serve most of them, and each other method does what CLI11's of that name does.
 //
 // Every unit that includes CLI11 takes eight seconds longer to compile, so only this folder includes it.
+// Declaring the options of all commands takes as long as running one, so a command that the line does not name drops its options.
 // A Subcommand owns the objects that its methods return. Main thread only.
 #pragma once
 
@@ -11,6 +12,7 @@
 #include <initializer_list>
 #include <memory>
 #include <optional>
+#include <span>
 #include <string>
 #include <variant>
 #include <vector>
@@ -24,7 +26,8 @@ namespace sanquan::cli {
 
 class Option {
   public:
-    explicit Option(CLI::Option& option) : option_(option) {}
+    // Null stands for a dropped option, whose methods do nothing.
+    explicit Option(CLI::Option* option) : option_(option) {}
 
     Option* required(bool is_required = true);
     Option* needs(Option* other);
@@ -57,9 +60,15 @@ class Option {
 
   private:
     // Lets calls be chained, as CLI11's are.
-    Option* after(const CLI::Option* /*changed*/) { return this; }
+    template <typename Change>
+    Option* apply(const Change& change) {
+        if (option_ != nullptr) {
+            change();
+        }
+        return this;
+    }
 
-    CLI::Option& option_;
+    CLI::Option* option_;
 };
 
 // What a row demands of its option. Another option that it names must be declared before it.
@@ -91,7 +100,10 @@ struct OptionRow {
 
 class Subcommand {
   public:
-    Subcommand(CLI::App& app, bool is_chinese) : app_(app), is_chinese_(is_chinese) {}
+    // `line` holds the words that will be parsed. Without any, every command keeps its options.
+    Subcommand(CLI::App& app, bool is_chinese, std::span<const char* const> line);
+
+    [[nodiscard]] bool keeps_options() const { return keeps_options_; }
 
     // `examples` are the command lines at the end of the help page.
     Subcommand* add_command(const char* name, const char* english, const char* chinese,
@@ -129,11 +141,14 @@ class Subcommand {
 
   private:
     Option* bind(const std::string& names, OptionVariable variable, const std::string& about);
-    Option* keep(CLI::Option* option);
+    template <typename Declare>
+    Option* keep_option(const Declare& declare);
     Subcommand* keep(CLI::App* app);
 
     CLI::App& app_;
     bool is_chinese_;
+    std::span<const char* const> line_;
+    bool keeps_options_ = true;
     std::vector<std::unique_ptr<Option>> options_;
     std::vector<std::unique_ptr<Subcommand>> subcommands_;
 };

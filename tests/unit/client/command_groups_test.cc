@@ -120,5 +120,32 @@ TEST_CASE("short help leads with an example and hides nothing required", "[cli][
     CHECK(run({"sell", "--help-all"}).out.find("  --salt") != std::string::npos);
 }
 
+void check_same_pages(const CLI::App& command, std::vector<const char*> line) {
+    line.push_back(command.get_name().c_str());
+    CLI::App app("test", "sanquan");
+    Context context;
+    const auto commands = add_commands(app, context, line);
+    const CLI::App* named = &app;
+    for (std::size_t i = 1; i < line.size(); ++i) {
+        named = named->get_subcommand(line[i]);
+    }
+    CHECK(named->help() == command.help());
+    CHECK(named->get_footer() == command.get_footer());
+    CHECK(named->get_options().size() == command.get_options().size());
+    CHECK((app.get_subcommand("renew")->get_option_no_throw("--as") != nullptr) ==
+          std::ranges::any_of(
+              line, [](std::string_view word) { return word == "renew" || word == "completion"; }));
+    for (const CLI::App* inner : command.get_subcommands({})) {
+        check_same_pages(*inner, line);
+    }
+}
+
+TEST_CASE("a command loses nothing when the others drop their options", "[cli]") {
+    CLI::App app("test", "sanquan");
+    Context context;
+    const auto commands = add_commands(app, context);
+    check_same_pages(app, {});
+}
+
 }  // namespace
 }  // namespace sanquan::cli
