@@ -1,8 +1,8 @@
 # The option SANQUAN_OPTIMISE, which the preset `package` sets: link-time optimisation for the node, and profile-guided
 # optimisation for the rules and the libraries below them. Include it after the last of those libraries.
 #
-# The profile comes from a second build in training/, which runs tests/bench/train_market.cc. It counts branches alone. Those
-# are the same on every run, whereas addresses and times are not, so a package can still be reproduced.
+# The profile comes from a second build in training/, which runs network-config/packaging/training/train_market.cc.
+# It counts branches alone. Those are the same on every run, whereas addresses and times are not, so a package can still be reproduced.
 cmake_dependent_option(SANQUAN_OPTIMISE "Optimise at link time and from a profile" OFF "SANQUAN_PROGRAMS;CMAKE_CXX_COMPILER_ID STREQUAL GNU" OFF)
 if(NOT SANQUAN_OPTIMISE AND NOT SANQUAN_TRAINING)
   return()
@@ -21,7 +21,7 @@ if(SANQUAN_TRAINING)
   return()
 endif()
 
-set(settings -DSANQUAN_TRAINING=ON -DSANQUAN_TESTS=ON -DSANQUAN_CONSOLE=OFF -DCCACHE=OFF)
+set(settings -DSANQUAN_TRAINING=ON -DSANQUAN_TESTS=OFF -DSANQUAN_CONSOLE=OFF -DCCACHE=OFF)
 string(TOUPPER CMAKE_CXX_FLAGS_${CMAKE_BUILD_TYPE} flags_of_type)
 foreach(name CMAKE_BUILD_TYPE CMAKE_CXX_COMPILER CMAKE_CXX_FLAGS ${flags_of_type} SANQUAN_UNITY)
   list(APPEND settings "-D${name}=${${name}}")

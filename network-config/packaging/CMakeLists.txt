@@ -3,7 +3,7 @@ set(documents share/doc/sanquan)
 # Messages name documents by their path in the source tree, so that layout is kept.
 install(DIRECTORY ${PROJECT_SOURCE_DIR}/docs DESTINATION ${documents} COMPONENT programs)
 install(DIRECTORY ${PROJECT_SOURCE_DIR}/network-config DESTINATION ${documents} COMPONENT programs PATTERN packaging EXCLUDE)
-foreach(file README.md README.zh.md CHANGELOG.md SECURITY.md consensus/SPEC.md contracts/versions.def tests/vectors/README.md)
+foreach(file README.md README.zh.md CHANGELOG.md SECURITY.md consensus/SPEC.md contracts/versions.def)
   get_filename_component(folder ${documents}/${file} DIRECTORY)
   install(FILES ${PROJECT_SOURCE_DIR}/${file} DESTINATION ${folder} COMPONENT programs)
 endforeach()
@@ -33,6 +33,11 @@ sanquan_manuals(sanquan-node node)
 install(FILES ${PROJECT_SOURCE_DIR}/LICENSE DESTINATION ${documents} RENAME copyright COMPONENT programs)
 install(FILES ${PROJECT_SOURCE_DIR}/LICENSE DESTINATION share/doc/sanquan-node RENAME copyright COMPONENT node)
 install(FILES ${PROJECT_SOURCE_DIR}/LICENSE DESTINATION share/doc/libsanquan-dev RENAME copyright COMPONENT library)
+
+if(SANQUAN_TRAINING OR SANQUAN_TESTS)
+  sanquan_program(train_market SOURCES training/train_market.cc DEPENDS sanquan_contracts)
+  sanquan_headers(train_market hot)
+endif()
 
 # Debian requires an address. This one receives no mail, so set your own if you publish packages.
 set(CPACK_PACKAGE_CONTACT "Sanquan maintainers <maintainers@sanquan.invalid>"

@@ -16,7 +16,7 @@ namespace {
 constexpr const char* kHelpOfVectors = R"(Example:
   sanquan-node vectors --in questions.jsonl > answers.jsonl
 
-Reads one question per line and writes one answer per line, in the same order (tests/vectors/README.md).
+Reads one question per line and writes one answer per line, in the same order (docs/reference/vectors.md).
 )";
 
 int answer_vectors(const std::string& input) {

@@ -11,6 +11,5 @@ sanquan_unite_all(sanquan_measure)
 sanquan_headers(sanquan_measure hot)
 sanquan_hot_first(sanquan_measure)
 
-# The preset `package` builds this one alone, to take a profile of the rules.
-sanquan_program(train_market SOURCES train_market.cc DEPENDS sanquan_contract_world)
-sanquan_headers(train_market hot)
+add_test(NAME training_runs COMMAND train_market)
+set_tests_properties(training_runs PROPERTIES LABELS thorough TIMEOUT 1800)

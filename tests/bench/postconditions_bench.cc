@@ -3,12 +3,12 @@
 // To count instructions, run it under callgrind with --toggle-collect='*apply_block*' --dump-after='*_all()' and --rounds 1.
 #include <array>
 
+#include "network-config/packaging/training/market.h"
 #include "tests/bench/bench_report.h"
-#include "tests/bench/market.h"
 #include "tests/bench/options.h"
 
 int measure_postconditions(int argc, char** argv) {
-    using sanquan::bench::Market;
+    using sanquan::training::Market;
     bool json = false;
     std::size_t rounds = 40;
     sanquan::bench::parse_options(argc, argv, "Executes sales and orders under two rules versions.",
@@ -26,7 +26,7 @@ int measure_postconditions(int argc, char** argv) {
             market->license_all();
         }
     }
-    const auto count = static_cast<double>(rounds * sanquan::bench::kAssets);
+    const auto count = static_cast<double>(rounds * sanquan::training::kAssets);
     const auto compare = [&](const char* name, double under_newer, double under_older) {
         sanquan::bench::print_figure(
             {name, count / under_newer, "/s", count / under_older, "the previous rules"}, json);

@@ -3,6 +3,7 @@
 
 #include <google/protobuf/text_format.h>
 
+#include <cstring>
 #include <ctime>
 #include <functional>
 #include <string>
@@ -13,13 +14,14 @@
 #include "ledger/base/assert.h"
 #include "ledger/codec/block.pb.h"
 #include "ledger/codec/canonical.h"
-#include "tests/unit/contracts/world.h"
+#include "network-config/packaging/training/first_state.h"
 
-namespace sanquan::bench {
+namespace sanquan::training {
 
 constexpr std::size_t kAssets = 500;  // for sale, and as many listed
 constexpr std::size_t kBatch = 10;
 constexpr std::size_t kKeptMax = 65'536;
+constexpr std::uint64_t kStartMs = 1'800'000'000'000;
 constexpr std::uint64_t kDayMs = 86'400'000;
 
 using Ids = std::vector<std::string>;
@@ -35,7 +37,7 @@ inline std::string fill(std::string text, const Ids& values) {
 }
 
 inline std::string in_days(std::uint64_t days) {
-    return std::to_string(contracts::testing::kStart + (days * kDayMs));
+    return std::to_string(kStartMs + (days * kDayMs));
 }
 
 inline std::string content_of(std::size_t asset) {
@@ -45,12 +47,9 @@ inline std::string content_of(std::size_t asset) {
 
 class Market {
   public:
-    explicit Market(RulesVersion rules) : rules_(rules), world_(rules) {
-        world_.parameter("policy.yunnan", 1);
-        world_.parameter("quota.member_records_per_day", 1'000'000'000);
-        world_.parameter("quota.uncertified_assets_max", 1'000);
-        world_.balance("OW1", "CNY", 1'000'000'000);
-        world_.balance("OW2", "CNY", 1'000'000'000);
+    explicit Market(RulesVersion rules) : rules_(rules) {
+        chain_.profile = ChainProfile::kDemo;
+        write_first_state(state_, rules);
         for_sale_ = certified(0);
         list(certified(kAssets));
     }
@@ -96,7 +95,7 @@ class Market {
                 source_class: ENTERPRISE_DATA })",
                         {content_of(first + at), reference()});
         });
-        world_.tick(10'000);
+        time_.value += 10'000;
         prepare("SA1", assets, R"(certify_asset { asset: "%" })");
         prepare("SA1", assets,
                 R"(review_grading { asset: "%" level: GENERAL reason: "r" evidence: ")" +
@@ -141,7 +140,8 @@ class Market {
         std::vector<Transaction> block(kAssets / kBatch);
         std::vector<const Transaction*> pointers;
         for (Transaction& transaction : block) {
-            transaction.id = contracts::testing::numbered_transaction(++references_);
+            ++references_;
+            std::memcpy(transaction.id.octets.data(), &references_, sizeof references_);
             transaction.body.set_sender(sender);
             transaction.body.set_mode(wire::INDEPENDENT);
             if (!cosigner.empty()) {
@@ -153,15 +153,15 @@ class Market {
             }
             pointers.push_back(&transaction);
         }
-        world_.tick(1);
+        time_.value += 1;
         contracts::BlockTrace trace;
         const std::clock_t start = std::clock();
         const auto result = contracts::apply_block(
-            {world_.chain(), Height{++height_}, world_.time(), rules_}, pointers, world_.state(),
+            {chain_, Height{++height_}, time_, rules_}, pointers, state_,
             {&kept_, contracts::is_worth_tracing(block.front()) ? &trace : nullptr});
         seconds += static_cast<double>(std::clock() - start) / CLOCKS_PER_SEC;
         for (const auto& [key, value] : result.writes) {
-            world_.state().write(key, value_from(value));
+            state_.write(key, value_from(value));
         }
         return subjects_of(result.receipts);
     }
@@ -180,7 +180,10 @@ class Market {
     }
 
     RulesVersion rules_;
-    contracts::testing::World world_;
+    Chain chain_;
+    TimeMs time_{kStartMs};
+    NoRecords nothing_;
+    Overlay state_{nothing_};
     KeptRecords kept_{kKeptMax};
     std::uint64_t height_ = 1;
     std::uint64_t references_ = 0;
@@ -190,4 +193,4 @@ class Market {
     Ids listings_;
 };
 
-}  // namespace sanquan::bench
+}  // namespace sanquan::training

@@ -2,11 +2,11 @@
 //
 // INVARIANT: it takes the same branches on every run and machine; otherwise nobody could reproduce a package. So it starts no
 // thread, reads no file, and prints no figure.
-#include "tests/bench/market.h"
+#include "network-config/packaging/training/market.h"
 
 int main() {
     constexpr int kRounds = 8;
-    sanquan::bench::Market market(sanquan::kNewestRules);
+    sanquan::training::Market market(sanquan::kNewestRules);
     for (int round = 0; round < kRounds; ++round) {
         market.sell_all();
         market.license_all();
