@@ -27,6 +27,9 @@ if(SANQUAN_QUICK_BUILD)
   add_compile_options(--param=ggc-min-heapsize=1048576)
   # It makes no function of each std::move and std::forward, even where it does not optimise.
   add_compile_options(-ffold-simple-inlines)
+  if(NOT CMAKE_CROSSCOMPILING) # gcc is a little faster with the node's allocator
+    list(PREPEND CMAKE_CXX_COMPILER_LAUNCHER env LD_PRELOAD=${JEMALLOC_LIBRARY})
+  endif()
 endif()
 
 # sanquan_headers(TARGET pure|hot|commands|tests): TARGET starts from that list of headers. The last two also leave it
