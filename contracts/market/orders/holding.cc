@@ -17,6 +17,7 @@
 #include "contracts/money/meter_records.h"
 #include "contracts/odrl/odrl.h"
 #include "contracts/rights/editions/editions.h"
+#include "contracts/rights/editions/repeats.h"
 #include "contracts/rights/editions/succession.h"
 #include "contracts/rights/stops/clock.h"
 #include "contracts/rights/stops/stops.h"
@@ -126,13 +127,17 @@ Verdict check_renewed_order(const ReadView& view, const Context& context,
                : kPass;
 }
 
-// A sealed order names its content itself.
 bool orders_an_edition(const ReadView& view, const wire::ListingRecord& listing,
                        const wire::PlaceOrder& order) {
     const std::string& code = listing.terms().asset();
     const auto series = peek<tables::Series>(view, code);
-    if (!series || series->editions() == 0 || !order.sealed_content().empty() ||
-        !is_live_data(view, code) || find_call_offer(view, listing.id())) {
+    if (!series || series->editions() == 0 || !is_live_data(view, code) ||
+        find_call_offer(view, listing.id())) {
+        return false;
+    }
+    // A sealed order names its content itself. It needs a number only if that would mean several editions.
+    if (!order.sealed_content().empty() &&
+        !is_newest_and_repeated(view, code, order.sealed_content())) {
         return false;
     }
     // A seller whose programs know neither plans nor notes goes on delivering the registered content.
