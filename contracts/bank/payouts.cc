@@ -6,8 +6,10 @@
 
 #include "contracts/bank/custody.h"
 #include "contracts/bank/custody_book.h"
+#include "contracts/core/checks.h"
 #include "contracts/core/explain.h"
 #include "contracts/core/records.h"
+#include "ledger/model/bank_keys.h"
 #include "ledger/model/payment_reference.h"
 
 namespace sanquan::contracts {

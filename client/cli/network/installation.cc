@@ -9,6 +9,7 @@
 #include "client/backup/losses.h"
 #include "client/cli/processes/node_process.h"
 #include "client/cli/queries/node_status.h"
+#include "client/lib/toml_text.h"
 #include "client/seller/service_keys.h"
 #include "client/support/patience.h"
 #include "client/support/shell_word.h"

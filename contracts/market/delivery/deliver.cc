@@ -5,6 +5,7 @@
 #include "contracts/core/checks.h"
 #include "contracts/core/explain.h"
 #include "contracts/core/operations.h"
+#include "contracts/core/records.h"
 #include "contracts/gate/hosting.h"
 #include "contracts/market/delivery/handover.h"
 #include "contracts/market/delivery/sealed_orders.h"

@@ -14,6 +14,7 @@
 #include "contracts/market/deposits/tenures.h"
 #include "ledger/base/amount.h"
 #include "ledger/codec/calls.pb.h"
+#include "ledger/codec/escrow.pb.h"
 #include "ledger/codec/state_market.pb.h"
 
 namespace sanquan::contracts {

@@ -14,6 +14,7 @@
 #include "contracts/money/vat.h"
 #include "contracts/rights/editions/calendar.h"
 #include "contracts/rights/editions/editions.h"
+#include "ledger/codec/state_asset.pb.h"
 #include "ledger/model/holding_keys.h"
 
 namespace sanquan::contracts {

@@ -18,6 +18,7 @@
 #include "contracts/rights/stops/data_stops.h"
 #include "contracts/rights/stops/delivery_stops.h"
 #include "ledger/codec/calls.pb.h"
+#include "ledger/codec/holding.pb.h"
 #include "ledger/model/edition_keys.h"
 #include "ledger/model/holding_keys.h"
 #include "ledger/model/meter_keys.h"

@@ -15,6 +15,7 @@
 #include "ledger/base/number.h"
 #include "ledger/codec/bank.pb.h"
 #include "ledger/codec/split.pb.h"
+#include "ledger/codec/state_asset.pb.h"
 #include "ledger/model/bank_keys.h"
 #include "ledger/model/escrow_keys.h"
 #include "ledger/model/meter_keys.h"

@@ -12,6 +12,7 @@
 #include "contracts/rights/grants/rights_query.h"
 #include "contracts/rights/revenue/revenue_terms.h"
 #include "ledger/codec/json_format.h"
+#include "ledger/codec/state_party.pb.h"
 #include "ledger/model/state_keys.h"
 #include "node/index/catalogue_entry.h"
 #include "node/reports/steps/entrusting.h"
