@@ -1,5 +1,6 @@
 """Sealed delivery through `sell`, `serve` and `buy`: honest parties, a seller that cheats, and a buyer that cheats."""
 
+import datetime
 import json
 import os
 import pathlib
@@ -104,6 +105,30 @@ def sealed_trade(bin_dir: str) -> None:
         expect("each key was released once", len(service.log("released")) == len(files))
         wait_for("the keys are forgotten", lambda: not list(trade.home(SELLER).glob("serve/*/sealed/orders/*")))
         expect("the seller is paid for each order", trade.balance(SELLER) == (len(files) + 1) * PRICE)
+
+
+def sealed_series(bin_dir: str) -> None:
+    """A sealed order of a series buys the newest edition and its correction."""
+    with Trade(bin_dir) as trade:
+        file = trade.home(SELLER) / "rain.csv"
+        file.write_bytes(b"gauge,mm\nlake,1\n")
+        asset = trade.answer(SELLER, "sell", file.name, *TERMS, "--updates", "daily")["asset"]
+        for office in ("secrecy-authority", "sector-authority"):
+            trade.run(office, "approve", asset, "--wait")
+        trade.run(SELLER, "sell", file.name)
+        listing = trade.answer(SELLER, "sell", file.name, *TERMS, "--sealed", "--plan", "once")["listing"]
+        trade.run("data-exchange", "approve", listing)
+        trade.serve()
+        file.write_bytes(b"gauge,mm\nlake,2\n")
+        tomorrow = datetime.datetime.now(datetime.UTC) + datetime.timedelta(days=1, hours=8)  # in Beijing
+        trade.run(SELLER, "publish", asset, file.name, "--date", str(tomorrow.date()))
+        trade.run(BUYER, *buying(listing, "newest.csv"))
+        expect_file(trade, "newest.csv", file.read_bytes())
+        file.write_bytes(b"gauge,mm\nlake,3\n")
+        trade.run(SELLER, "publish", asset, file.name, "--replaces", "2", "--note", "The gauge was wrong")
+        trade.run(BUYER, "fetch", asset, "--edition", "3", "-o", "corrected.csv")
+        expect("the correction arrives", (trade.home(BUYER) / "corrected.csv").read_bytes() == file.read_bytes())
+        trade.refused("EDITION_NOT_INCLUDED", BUYER, "fetch", asset, "--edition", "1", "-o", "first.csv")
 
 
 def start_and_confirm(trade: Trade, listing: str, name: str) -> subprocess.Popen[bytes]:
@@ -251,4 +276,4 @@ def sealed_empty_file(bin_dir: str) -> None:
             expect("one byte too many is refunded", buy("cheated")["error"]["code"] == "CHEAT_PROVEN")
 
 
-CASES = [sealed_trade, sealed_empty_file, sealed_cheating_seller, sealed_cheating_buyer]
+CASES = [sealed_trade, sealed_series, sealed_empty_file, sealed_cheating_seller, sealed_cheating_buyer]

@@ -23,6 +23,10 @@ Result<Order> load_order(Buyer& buyer, const std::string& id) {
     SANQUAN_TRY(read_record(answer.order().json(), order.record));
     SANQUAN_TRY(read_record(answer.sealed().json(), order.seal));
     SANQUAN_TRY_ASSIGN(order.content, from_hex(answer.ordered_content()));
+    if (order.is_sealed()) {
+        order.content =
+            order.seal.content();  // before rules version 6 the answer names the registered content
+    }
     order.complaint_deadline = {
         std::max(answer.complaint_deadline_ms(), order.record.acceptance_deadline_ms())};
     order.time = {answer.stamp().time_ms()};

@@ -17,10 +17,10 @@
 namespace sanquan::trade {
 namespace {
 
-// A sealed order names the registered content. So does a seller whose programs know neither plans nor editions.
-Status take_edition_on_sale(Buyer& buyer, const OrderOptions& options, Offer& offer) {
+// A seller whose programs know neither plans nor editions delivers the registered content.
+Status take_edition_on_sale(Buyer& buyer, Offer& offer) {
     const auto number = static_cast<std::uint32_t>(offer.about.series().on_sale());
-    if (!offer.is_series || number == 0 || options.sealed || offer.about.sealed_required()) {
+    if (!offer.is_series || number == 0) {
         return {};
     }
     SANQUAN_TRY_ASSIGN(const Edition edition, load_edition(buyer, offer.terms.asset(), number));
@@ -93,7 +93,7 @@ Result<Offer> load_successor(Buyer& buyer, Offer offer) {
 Status complete_quote(Buyer& buyer, const OrderOptions& options, const std::string& reference,
                       Offer& offer) {
     SANQUAN_TRY_ASSIGN(offer, load_agreed_offer(buyer, offer));
-    SANQUAN_TRY(take_edition_on_sale(buyer, options, offer));
+    SANQUAN_TRY(take_edition_on_sale(buyer, offer));
     SANQUAN_TRY_ASSIGN(auto order, make_order(buyer, options, offer, reference));
     return continue_holding(buyer, options, std::move(order), offer);
 }

@@ -17,7 +17,6 @@
 #include "contracts/money/meter_records.h"
 #include "contracts/odrl/odrl.h"
 #include "contracts/rights/editions/editions.h"
-#include "contracts/rights/editions/repeats.h"
 #include "contracts/rights/editions/succession.h"
 #include "contracts/rights/stops/clock.h"
 #include "contracts/rights/stops/stops.h"
@@ -127,18 +126,22 @@ Verdict check_renewed_order(const ReadView& view, const Context& context,
                : kPass;
 }
 
-bool orders_an_edition(const ReadView& view, const wire::ListingRecord& listing,
-                       const wire::PlaceOrder& order) {
+bool orders_an_edition(const ReadView& view, const Context& context,
+                       const wire::ListingRecord& listing, const wire::PlaceOrder& order) {
     const std::string& code = listing.terms().asset();
     const auto series = peek<tables::Series>(view, code);
     if (!series || series->editions() == 0 || !is_live_data(view, code) ||
         find_call_offer(view, listing.id())) {
         return false;
     }
-    // A sealed order names its content itself. It needs a number only if that would mean several editions.
-    if (!order.sealed_content().empty() &&
-        !is_newest_and_repeated(view, code, order.sealed_content())) {
-        return false;
+    // A sealed order names its content itself, which need not be the newest.
+    if (!order.sealed_content().empty()) {
+        const auto newest = context.has(Change::kCorrectionsServeRegainedTime)
+                                ? find_edition(view, code, newest_on_sale(view, code))
+                                : std::nullopt;
+        if (!newest || newest->content() != order.sealed_content()) {
+            return false;
+        }
     }
     // A seller whose programs know neither plans nor notes goes on delivering the registered content.
     return plan_of(view, listing.id())->has_plan() ||
@@ -197,7 +200,7 @@ wire::HoldingRecord place_in_holding(const ReadView& view, const Context& contex
     if (!context.has(Change::kOrdersContinueLicences)) {
         return place;
     }
-    if (orders_an_edition(view, listing, order)) {
+    if (orders_an_edition(view, context, listing, order)) {
         place.set_edition(newest_on_sale(view, listing.terms().asset()));
     }
     if (!order.renews().empty()) {
@@ -224,7 +227,7 @@ Verdict check_holding(const ReadView& view, const Context& context,
     if (record->plan().subscription()) {
         SANQUAN_TRY_PASS(require_approved_series(view, context, code));
     }
-    if (orders_an_edition(view, listing, order) && newest_on_sale(view, code) == 0) {
+    if (orders_an_edition(view, context, listing, order) && newest_on_sale(view, code) == 0) {
         return refuse(Code::kNoEditionOnSale, {fact("asset", code)});
     }
     return order.renews().empty() ? kPass : check_renewed_order(view, context, listing, order);

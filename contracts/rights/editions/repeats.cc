@@ -33,14 +33,6 @@ void note_repeated_content(Overlay& overlay, const Context& context,
     }
 }
 
-bool is_newest_and_repeated(const ReadView& view, std::string_view code, ByteView content) {
-    if (!exists(view, first_edition_key(code, content))) {
-        return false;
-    }
-    const auto newest = find_edition(view, code, newest_on_sale(view, code));
-    return newest && newest->content() == content;
-}
-
 std::uint32_t delivered_edition(const ReadView& view, const Context& context,
                                 const wire::OrderRecord& order, ByteView content) {
     const std::string& code = order.asset();

@@ -2,7 +2,6 @@
 #pragma once
 
 #include <cstdint>
-#include <string_view>
 
 #include "contracts/core/contract.h"
 #include "ledger/codec/edition.pb.h"
@@ -13,9 +12,6 @@ namespace sanquan::contracts {
 // Remembers the first edition with these bytes. Call it before `edition` becomes the latest one.
 void note_repeated_content(Overlay& overlay, const Context& context,
                            const wire::EditionRecord& edition);
-
-// Whether the newest edition on sale has these bytes, and another edition has them too. False before rules version 6.
-bool is_newest_and_repeated(const ReadView& view, std::string_view code, ByteView content);
 
 // The edition as which the order delivers `content`: the one that it names, or else the first with these bytes.
 // Before rules version 6 it is the latest. 0 if no edition's record has them. BOUND: it reads at most seven records.
