@@ -23,6 +23,9 @@ sanquan_test(unit_display IN ledger_test/ledger SOURCES display LABELS unit)
 sanquan_test(unit_state IN ledger_test/ledger SOURCES state LABELS unit)
 sanquan_test(unit_store IN ledger_test/ledger SOURCES store LABELS unit threads)
 sanquan_test(unit_token IN ledger_test/ledger SOURCES crypto/token_keys_test.cc LABELS unit)
+# LeakSanitizer finds the library behind an allocation in OpenSSL only with its slow unwinder.
+set_property(TEST unit_token APPEND PROPERTY ENVIRONMENT ASAN_OPTIONS=fast_unwind_on_malloc=0
+             "LSAN_OPTIONS=suppressions='${PROJECT_SOURCE_DIR}/tests/support/foreign_leaks.txt'")
 sanquan_test(unit_crypto IN ledger_test/ledger SOURCES crypto LABELS unit threads)
 sanquan_test(unit_json_format IN ledger_test/ledger SOURCES codec/json_format_test.cc LABELS unit)
 sanquan_test(unit_strict_json IN ledger_test/ledger SOURCES codec/strict_json_test.cc LABELS unit)

@@ -252,8 +252,8 @@ TEST_CASE("a ledger is restarted on the last block of an epoch that nobody saw f
         halted.give(i, order);
         REQUIRE(halted.start(i) == Code::kOk);
     }
-    // Three of them learn of all this from the one that held it.
-    REQUIRE(network.all_agree(halted.point.height.next()));
+    // Three of them learn of all this from the one that held it. Under sanitizers, the large block takes each of them long.
+    REQUIRE(network.all_agree(halted.point.height.next(), std::chrono::minutes(3)));
     const auto after = network.submit(2, network.issue("X-EX", 7, "after"), node::WaitFor::kSealed);
     INFO((after ? std::string("ok") : to_string(after.error())));
     REQUIRE(after);
