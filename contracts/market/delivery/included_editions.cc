@@ -9,6 +9,7 @@
 #include "contracts/assets/edition_log.h"
 #include "contracts/core/explain.h"
 #include "contracts/core/records.h"
+#include "contracts/earlier_rules/market/before_6_repeat.h"
 #include "contracts/market/deposits/account.h"
 #include "contracts/market/disputes/disputes.h"
 #include "contracts/market/listings/plans.h"
@@ -28,18 +29,6 @@ namespace {
 // BOUND: the renewals that one question follows back.
 constexpr std::size_t kRenewalsBackMax = 1024;
 
-// Rules version 5 recognises only a repeat of the registered content, and only in a later block than the order.
-bool repeats_first_edition(const ReadView& view, const wire::OrderRecord& order,
-                           std::uint32_t number) {
-    if (number <= 1) {
-        return false;
-    }
-    const auto first = find_edition(view, order.asset(), 1);
-    const auto edition = find_edition(view, order.asset(), number);
-    return first && edition && edition->recorded_ms() > order.placed_ms() &&
-           edition->content() == first->content();
-}
-
 // The original of the edition that the order delivers. An order from before the first record delivers edition 1.
 std::uint32_t ordered_original(const ReadView& view, const Context& now,
                                const wire::OrderRecord& order) {
@@ -52,7 +41,7 @@ std::uint32_t ordered_original(const ReadView& view, const Context& now,
         number = number == 0 && content == asset->content() ? 1 : number;
         if (now.has(Change::kOrdersHaveAccounts) &&
             !now.has(Change::kCorrectionsServeRegainedTime) &&
-            repeats_first_edition(view, order, number)) {
+            repeats_first_edition_before_6(view, order, number)) {
             number = 1;
         }
     }
