@@ -66,8 +66,9 @@ struct Asset {
     std::map<std::string, int> owners;  // with their basis points
     Names former_owners;
     std::map<std::string, Names> grants;  // by holder; whoever sells all its shares gives them up
-    Names entrusted;      // the operators of which the owners ask their share only once
-    Names undeliverable;  // the sellers whose servers say so
+    Names entrusted;       // the operators of which the owners ask their share only once
+    Names undeliverable;   // the sellers whose servers say so
+    Names failed_reviews;  // the kinds whose negative verdict still stands
     bool has_changed_hands = false;
     bool had_edition_stopped = false;
     Names signers;                               // of anything about it

@@ -98,6 +98,9 @@ void enter_overturned_stop(Minutes& minutes, const std::string& subject, Ms time
         return subject.starts_with("revocation/grant/" + grant);
     });
     for (auto& [code, asset] : minutes.assets) {
+        if (const std::string reviews = "review/" + code + "/"; subject.starts_with(reviews)) {
+            asset.failed_reviews.erase(subject.substr(reviews.size()));
+        }
         for (auto& [number, edition] : asset.editions) {
             if (subject == "edition/" + code + "/" + std::to_string(number)) {
                 edition.may_wait = edition.appeared == kNever;
@@ -202,6 +205,13 @@ void enter_bars(Minutes& minutes, const Event& event) {
         std::max({operation.freeze().expires_ms(), operation.ratify_freeze().expires_ms(),
                   operation.decide_stop().until_ms()})));
     minutes.expiries.insert(read_date(fact_in(event.receipt, "ratify_until"), 0));
+    if (const auto& review = operation.record_review(); minutes.assets.contains(review.asset())) {
+        Names& failed = minutes.assets.at(review.asset()).failed_reviews;
+        failed.erase(wire::ReviewKind_Name(review.kind()));
+        if (!review.passed()) {
+            failed.insert(wire::ReviewKind_Name(review.kind()));
+        }
+    }
     if (const auto& report = operation.report_delivery(); !report.asset().empty()) {
         Names& marked = minutes.assets[report.asset()].undeliverable;
         const std::string& seller = report.seller().empty() ? act.sender : report.seller();

@@ -115,7 +115,9 @@ void Watch::look_at_weeks(Deal& deal, bool asks_each) {
         }
         if (includes(minutes, deal, number, weeks.delay)) {
             weeks.barred.insert(number);
-            weeks.was_barred |= !is_expired && code != Code::kEditionNotIncluded;
+            // The ledger names a licence's expiry before a verdict that also bars the edition.
+            weeks.was_barred |= is_expired ? !minutes.assets.at(deal.asset()).failed_reviews.empty()
+                                           : code != Code::kEditionNotIncluded;
         }
     }
 }
