@@ -44,10 +44,13 @@ bool asks_for(const api::DraftRecord& draft, const wire::Operation& wanted) {
 
 Status add_price_setters(Ledger& ledger, const SellingParty& party, const Sale& sale,
                          SaleMoves& moves) {
+    if (!party.has_rules_6 || sale.way.dues.empty() || moves.operations.empty()) {
+        return {};
+    }
+    const wire::Operation& chief = chief_move(moves.operations);
+    const wire::Plan& plan = chief.create_listing().plan();
     DryRun dry_run;
-    if (!party.has_rules_6 || sale.way.dues.empty() || moves.operations.empty() ||
-        !chief_move(moves.operations).create_listing().plan().subscription() ||
-        !dry_run.add(chief_move(moves.operations))) {
+    if ((!plan.subscription() && plan.history_ms() == 0) || !dry_run.add(chief)) {
         return {};
     }
     SANQUAN_TRY_ASSIGN(

@@ -24,7 +24,6 @@
 #include "contracts/rights/asset_rules.h"
 #include "contracts/rights/grants/offers.h"
 #include "contracts/rights/revenue/minimum_call_price.h"
-#include "contracts/rights/revenue/price_setters.h"
 #include "contracts/rights/revenue/revenue_terms.h"
 #include "contracts/rights/sources.h"
 #include "ledger/base/limits.h"
@@ -239,10 +238,6 @@ Verdict CreateListingContract::check(const Preflighted<Operation>& stage, const 
     }
     SANQUAN_TRY_PASS(check_owners_allow_exchange(view, context, operation));
     SANQUAN_TRY_PASS(check_plan(view, context, operation));
-    if (operation.plan().subscription()) {
-        SANQUAN_TRY_PASS(
-            require_price_setters(view, context, operation.asset(), operation.grant()));
-    }
     return require_new(view, keys::listing(make_id("L", context)));
 }
 

@@ -11,6 +11,7 @@
 #include "contracts/market/market_rules.h"
 #include "contracts/odrl/odrl.h"
 #include "contracts/rights/editions/editions.h"
+#include "contracts/rights/revenue/price_setters.h"
 #include "ledger/codec/state_party.pb.h"
 #include "ledger/model/holding_keys.h"
 #include "ledger/model/state_keys.h"
@@ -73,6 +74,7 @@ Verdict check_plan(const ReadView& view, const Context& context,
     const wire::Plan& plan = listing.plan();
     if (includes_other_editions(plan)) {
         SANQUAN_TRY_PASS(require_approved_series(view, context, listing.asset()));
+        SANQUAN_TRY_PASS(require_price_setters(view, context, listing.asset(), listing.grant()));
     }
     if (plan.replaces().empty()) {
         return kPass;

@@ -20,7 +20,7 @@ std::string latest_successor(const ReadView& view, std::string listing);
 // Whether the buyer has used its trial of the asset. An order that was cancelled before its delivery does not count.
 bool has_had_trial(const ReadView& view, std::string_view asset, std::string_view buyer);
 
-// For CreateListing: kPlanTerms, and then the codes of require_approved_series and kListingUnknown.
+// For CreateListing: kPlanTerms, and then the codes of require_approved_series, kBelowLeastPrice and kListingUnknown.
 Verdict preflight_plan(const wire::CreateListing& listing);
 Verdict check_plan(const ReadView& view, const Context& context,
                    const wire::CreateListing& listing);

@@ -87,7 +87,8 @@ void ask_servers(const Watch& watch, const Deal& deal, Findings& findings) {
 void ask_signed(const Watch& watch, const Event& event, Findings& findings) {
     const Minutes& minutes = watch.minutes;
     const wire::Operation& operation = event.act.operation;
-    if (const auto& terms = operation.create_listing(); terms.plan().subscription()) {
+    if (const auto& terms = operation.create_listing();
+        terms.plan().subscription() || terms.plan().history_ms() != 0) {
         if (const auto code = passed_over(minutes, terms, event.act.signers); !code.empty()) {
             findings.push_back({Question::kSigned, "plan-unsigned",
                                 title_of(event.act) + " lacks the owners of " + code});

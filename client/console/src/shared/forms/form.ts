@@ -159,9 +159,10 @@ export const draftOf = (operations: wire.Operation[], signers: string[]): wire.O
   submit_draft: { reference: makeReference(), signers, operations, expires_ms: inDays(DRAFT_DAYS) },
 });
 
-/** The owners of a minimum price sign a subscription plan, and a dry run names them. If it fails, the signing dialogue says why. */
+/** The owners of a minimum price sign a plan with further editions, and a dry run names them. If it fails, the signing dialogue says why. */
 async function priceSetters(operations: wire.Operation[]): Promise<string[]> {
-  if (!operations.some(({ create_listing }) => create_listing?.plan?.subscription)) return [];
+  const plans = operations.map(({ create_listing }) => create_listing?.plan);
+  if (!plans.some((plan) => Number(plan?.history_ms) > 0 || plan?.subscription)) return [];
   const dryRun = await post<api.DryRun>('/v1/transactions:dry-run', { sender: myId(), operations }).catch(
     () => undefined,
   );
