@@ -15,10 +15,17 @@ set(SANQUAN_HEADERS_hot ${SANQUAN_HEADERS_pure} chrono condition_variable deque 
 set(SANQUAN_HEADERS_commands ${SANQUAN_HEADERS_hot} iostream fmt/core.h)
 set(SANQUAN_HEADERS_tests ${SANQUAN_HEADERS_hot} future random google/protobuf/text_format.h catch2/catch.hpp)
 
+# These passes of -O1 take an eighth of the compile time. The inner loops keep them, because HOTTEST libraries use no header list.
+set(SANQUAN_FEWER_PASSES -fno-tree-pta -fno-ipa-modref -fno-dse -fno-tree-dominator-opts -fno-thread-jumps -fno-forward-propagate
+    -fno-tree-loop-optimize -fira-region=one)
+# Even at -O0 gcc tracks where each object's life ends, which only saves some stack there.
+set(SANQUAN_NO_LIFETIMES -fstack-reuse=none -fno-lifetime-dse)
+
 # gcc accepts a precompiled header only with the flags that made it, so each list goes with one way of compiling.
-set(SANQUAN_FLAGS_pure -fno-exceptions)
-set(SANQUAN_FLAGS_commands ${SANQUAN_UNOPTIMISED})
-set(SANQUAN_FLAGS_tests ${SANQUAN_UNOPTIMISED})
+set(SANQUAN_FLAGS_pure ${SANQUAN_FEWER_PASSES} -fno-exceptions)
+set(SANQUAN_FLAGS_hot ${SANQUAN_FEWER_PASSES})
+set(SANQUAN_FLAGS_commands ${SANQUAN_UNOPTIMISED} ${SANQUAN_NO_LIFETIMES})
+set(SANQUAN_FLAGS_tests ${SANQUAN_UNOPTIMISED} ${SANQUAN_NO_LIFETIMES})
 
 if(SANQUAN_QUICK_BUILD)
   # A node spends three quarters of its time in the kernel and the system's libraries, and -O2 takes half as long again to compile.

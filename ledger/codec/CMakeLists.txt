@@ -34,4 +34,7 @@ sanquan_protobuf(
 sanquan_library(codec SOURCES canonical.cc invisible_cause.cc wire_form.cc DEPENDS sanquan_base sanquan_wire HOTTEST)
 sanquan_library(toml SOURCES toml_parser.cc DEPENDS sanquan_codec HEADERS commands)
 sanquan_library(json SOURCES strict_json.cc DEPENDS sanquan_base Boost::json HEADERS hot)
+if(SANQUAN_QUICK_BUILD) # without these passes, gcc 12 warns about a branch of std::string that cannot be reached
+  target_compile_options(sanquan_json PRIVATE -ftree-pta -ftree-dominator-opts -fthread-jumps)
+endif()
 sanquan_library(json_format SOURCES json_format.cc DEPENDS sanquan_codec Boost::json HEADERS hot)
