@@ -117,13 +117,13 @@ function(sanquan_test name)
   sanquan_allow_for_sanitizers()
 endfunction()
 
-# Sanitized code runs about ten times slower, so each test that this folder has declared gets at least half an hour.
+# Sanitized code runs about ten times slower, so each test that this folder has declared gets at least an hour.
 function(sanquan_allow_for_sanitizers)
   get_directory_property(tests TESTS)
   foreach(test ${tests})
     get_test_property(${test} TIMEOUT seconds)
-    if(CMAKE_CXX_FLAGS MATCHES "-fsanitize" AND seconds LESS 1800)
-      set_tests_properties(${test} PROPERTIES TIMEOUT 1800)
+    if(CMAKE_CXX_FLAGS MATCHES "-fsanitize" AND seconds LESS 3600)
+      set_tests_properties(${test} PROPERTIES TIMEOUT 3600)
     endif()
   endforeach()
 endfunction()
