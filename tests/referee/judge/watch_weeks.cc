@@ -33,6 +33,13 @@ Names servers_of_owners(const Minutes& minutes, const Deal& deal) {
     return servers;
 }
 
+// Such a renewal moves forward once that term's deposit is returned, and its delivered edition then earns.
+bool follows_revoked_term(const Minutes& minutes, const Deal& deal) {
+    const auto before = minutes.deals.find(deal.follows);
+    return before != minutes.deals.end() && before->second.held() != 0 &&
+           minutes.revoked.contains(before->second.licence);
+}
+
 }  // namespace
 
 void Watch::note_account(Deal& deal, const Event& event) {
@@ -87,8 +94,11 @@ void Watch::look_at_weeks(Deal& deal, bool asks_each) {
         weeks.was_barred = true;
         return;
     }
+    const bool may_move = follows_revoked_term(minutes, deal);
     for (const auto& [number, edition] : minutes.assets.at(deal.asset()).editions) {
-        if (edition.appeared == kNever || !can_earn(minutes, deal, number)) {
+        const bool may_earn =
+            can_earn(minutes, deal, number) || (may_move && number == deal.first_edition);
+        if (edition.appeared == kNever || !may_earn) {
             continue;
         }
         if (are_same && !has_failed && (ran.contains(number) || barred.contains(number))) {
