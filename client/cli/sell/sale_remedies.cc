@@ -228,9 +228,9 @@ std::string sold_asset_text(const Context& context, const std::string& asset,
 
 std::string unsigned_plan_text(const Context& context) {
     return context.say(
-        "those owners must sign a subscription plan. To send it to their inboxes, run this "
+        "those owners must sign this plan. To send it to their inboxes, run this "
         "again with --ask-owners",
-        "订阅套餐须经这些所有权人签署。请加 --ask-owners 重新执行，将其送交对方签署");
+        "此套餐须经这些所有权人签署。请加 --ask-owners 重新执行，将其送交对方签署");
 }
 
 std::string conflict_text(const Context& context, const trade::SellingParty& party,

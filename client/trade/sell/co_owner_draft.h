@@ -6,7 +6,7 @@
 
 namespace sanquan::trade {
 
-// Adds the owners of the minimum prices to the signers of a subscription plan.
+// Adds the owners of the minimum prices to the signers of a plan with further editions.
 Status add_price_setters(Ledger& ledger, const SellingParty& party, const Sale& sale,
                          SaleMoves& moves);
 

@@ -1,5 +1,5 @@
-// Keeps a seller from evading a minimum price, which is compared only with the listed price. A long
-// subscription can make the data much cheaper through its term and history, and so can an early end
+// Keeps a seller from evading a minimum price, which is compared only with the listed price. A plan
+// that includes future or past editions can make the data much cheaper, and so can an early end
 // with a refund. Both therefore need the consent of the owners who set the minimum. Pure.
 #pragma once
 
