@@ -7,12 +7,14 @@ import { once } from 'node:events';
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { after, before, test } from 'node:test';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { fileOf, openConsoleAs } from './clerk.mjs';
 import { startStage } from './stage.mjs';
 
 const SELLER = 'X-PLATFORM-COMPANY';
 const RAIN = Buffer.from('Dali,2026-06-01,12.5\n'.repeat(150_000));
 const FILES = '**/sellers/*/v1/files/**';
+const ORDERS = /\/v1\/market\/orders\?/;
 let stage, service, buyerId, buyer, rain, wind, snow, fog;
 
 const button = (clerk, name) => clerk.main.getByRole('button', { name, exact: true });
@@ -189,8 +191,12 @@ test('the first download pays its fee per use, and a sale of the asset waits for
   await seller.sees('The price stays in escrow');
   await stage.shot(seller.page, 'sale-signing');
   await stage.sign(seller.page);
+  // The earlier licence has the same title. The open order must come first, even if its answer arrives last.
+  // The delay spans a poll of the node's status, which must not make the page start its read again.
+  await page.route(ORDERS, (route) => sleep(5000).then(() => route.continue()));
   await buyer.visit('purchases');
   await buyer.follow('Snow depth');
+  await page.unrouteAll({ behavior: 'wait' });
   assert((await downloaded(page, () => buyer.click('Download the file'))).bytes.equals(RAIN));
   const ownerNow = async () => (await stage.play('get', [`/v1/assets/${snow.asset}`])).asset.owners[0].organisation;
   assert.equal(await ownerNow(), SELLER);

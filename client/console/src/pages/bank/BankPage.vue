@@ -32,10 +32,13 @@ import StatementImport from './StatementImport.vue';
 import WaitingLines from './WaitingLines.vue';
 
 const isBank = isOffice('SETTLEMENT_BANK');
-const heads = useLoad(async () => {
-  const all = me.value && hasRules4() ? await loadRecords<Required<api.CustodyRecord>>('custody/') : [];
-  return all.map(({ record }) => record).filter(({ bank }) => !isBank || bank === myId());
-});
+const heads = useLoad(
+  async () => {
+    const all = me.value && hasRules4() ? await loadRecords<Required<api.CustodyRecord>>('custody/') : [];
+    return all.map(({ record }) => record).filter(({ bank }) => !isBank || bank === myId());
+  },
+  { live: true },
+);
 const currencies = computed(() => [...new Set(heads.data?.map(({ terms }) => terms.currency))]);
 const currency = computed(
   () => [route.query.currency, 'CNY'].find((code) => currencies.value.includes(code)) ?? currencies.value[0],

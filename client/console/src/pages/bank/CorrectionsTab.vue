@@ -8,7 +8,7 @@ import BookedLines from './BookedLines.vue';
 
 /** Only a bank has a `lastDay`, that of its newest line. */
 const { currency } = defineProps<{ currency: string; lastDay?: number }>();
-const custody = useLoad(() => loadCustody({ currency }));
+const custody = useLoad(() => loadCustody({ currency }), { live: true });
 </script>
 
 <template>

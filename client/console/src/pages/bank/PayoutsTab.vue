@@ -13,7 +13,7 @@ import PayoutFile from './PayoutFile.vue';
 
 const { currency, isBank } = defineProps<{ currency: string; isBank: boolean }>();
 const intake = useAccountIntake(currency);
-const custody = useLoad(() => loadCustody({ currency, top: 1000 }));
+const custody = useLoad(() => loadCustody({ currency, top: 1000 }), { live: true });
 const payouts = computed(() => custody.data?.payouts.filter(({ bank }) => !isBank || bank === myId()) ?? []);
 const openFiles = computed(() => [
   ...new Set(payouts.value.flatMap(({ status, file }) => (status === 'filed' && file) || [])),

@@ -6,7 +6,7 @@ import OrderBadge from '../../shared/orders/OrderBadge.vue';
 import { awaitsStep, loadOrders } from '../../shared/orders/view';
 
 const { asset } = defineProps<{ asset: string }>();
-const orders = useLoad(async () => (await loadOrders(asset)).filter(awaitsStep));
+const orders = useLoad(async () => (await loadOrders(asset)).filter(awaitsStep), { live: true });
 </script>
 
 <template>

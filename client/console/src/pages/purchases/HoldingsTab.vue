@@ -11,13 +11,17 @@ import { awaitsStep, loadOrders } from '../../shared/orders/view';
 import { loadList, myId } from '../../shared/records/records';
 
 // What ends next comes first, and what has ended comes last.
-const holdings = useLoad(async () =>
-  (await loadList('/v1/holdings', (page: api.HoldingPage) => page.holdings)).sort(
-    (a, b) => Number(b.running) - Number(a.running) || (Number(a.until_ms) - Number(b.until_ms)) * (a.running ? 1 : -1),
-  ),
+const holdings = useLoad(
+  async () =>
+    (await loadList('/v1/holdings', (page: api.HoldingPage) => page.holdings)).sort(
+      (a, b) =>
+        Number(b.running) - Number(a.running) || (Number(a.until_ms) - Number(b.until_ms)) * (a.running ? 1 : -1),
+    ),
+  { live: true },
 );
-const open = useLoad(async () =>
-  (await loadOrders()).filter((view) => view.order.buyer === myId() && awaitsStep(view)),
+const open = useLoad(
+  async () => (await loadOrders()).filter((view) => view.order.buyer === myId() && awaitsStep(view)),
+  { live: true },
 );
 /** A licence that was granted directly has no order. */
 function pageOf({ asset, renews, licences }: api.Holding): string {
@@ -31,14 +35,15 @@ const renewal = ({ asset, renews, running, blocked_by }: api.Holding) =>
 </script>
 
 <template>
-  <LoadState v-if="open.error || open.data?.length" :of="open">
+  <LoadState v-if="open.error || open.data?.length !== 0" :of="open">
     <h2 class="ui-heading">{{ t('办理中', 'Under way') }}</h2>
     <ItemList v-slot="{ item }" :items="open.data ?? []" empty=""
       ><OrderItem :key="item.order.id" :listed="item"
     /></ItemList>
     <h2 v-if="holdings.data?.length" class="ui-heading">{{ t('已取得许可', 'Licensed') }}</h2>
   </LoadState>
-  <LoadState :of="holdings">
+  <!-- If the holdings appeared first, an order with the same title would take their place just as the reader clicks. -->
+  <LoadState v-if="open.data || open.error" :of="holdings">
     <ItemList
       v-if="holdings.data?.length || open.data?.length === 0"
       v-slot="{ item }"

@@ -21,7 +21,7 @@ const { code, asset, file, isOffice } = defineProps<{
   file?: string;
   isOffice?: boolean;
 }>();
-const loaded = useLoad(() => loadInspections(code, file));
+const loaded = useLoad(() => loadInspections(code, file), { live: true });
 
 function inspectionForm({ file: registered = '', seller, latest }: api.FileInspections): Form {
   const contradictions = (result?: Inspection) =>

@@ -9,7 +9,7 @@ import { awaitsStep, loadOrders } from './view';
 
 /** `side` keeps the orders in which the `party`, by default the reader, has that part. */
 const { side, party, asset } = defineProps<{ side?: 'buyer' | 'seller'; party?: string; asset?: string }>();
-const orders = useLoad(() => loadOrders(asset));
+const orders = useLoad(() => loadOrders(asset), { live: true });
 const shown = computed(() =>
   (orders.data ?? [])
     .filter(({ order }) => !side || order[side] === (party ?? myId()))

@@ -1,6 +1,6 @@
 // The terms that a seller entered, until its listing is on sale. The offices may take days, so they belong to the company.
 import type { EditionFile, Vat } from '@sanquan/client';
-import { status, type Money } from '../../frame';
+import { chainId, type Money } from '../../frame';
 import { dropSale, loadSales, saveSale } from '../papers/sales';
 import { myId } from '../records/records';
 
@@ -18,7 +18,7 @@ export interface Plan {
   isLocal?: boolean;
 }
 
-const keyOf = (code: string) => `sanquan.sale.${status.value?.chain_id}.${myId()}.${code}`;
+const keyOf = (code: string) => `sanquan.sale.${chainId.value}.${myId()}.${code}`;
 
 function localPlan(code: string): Plan | undefined {
   try {
