@@ -15,6 +15,22 @@ after(() => stage.close());
 
 const chip = (clerk, name) => clerk.main.getByRole('button', { name, exact: true });
 
+test('an application that was begun before the node answered keeps what was typed', async () => {
+  const applicant = await openConsoleAs(stage, undefined, { address: '#/join' });
+  const { page } = applicant;
+  let answer;
+  const mayAnswer = new Promise((resolve) => (answer = resolve));
+  await page.route('**/v1/status', (route) => mayAnswer.then(() => route.continue()));
+  await page.reload();
+  await applicant.fill({ 'Chinese name': '湖区轮渡' });
+  answer();
+  // The form proposes a region once the page knows the network.
+  await page.waitForFunction((region) => region.value, await applicant.form.getByLabel('Region').elementHandle());
+  await applicant.visit('join');
+  assert.equal(await applicant.form.getByLabel('Chinese name').inputValue(), '湖区轮渡');
+  await page.close();
+});
+
 test('an application rings the bell of each office until that office has decided it', async () => {
   const applicant = await openConsoleAs(stage, undefined, { address: '#/join' });
   await applicant.page.getByRole('banner').getByRole('link', { name: SITE.en }).waitFor();

@@ -1,12 +1,13 @@
 // Keeps what was typed into a form until it is sent. It stays in this tab, and signing out erases it.
 import { watch } from 'vue';
-import { me, myKey, status } from '../../frame';
+import { me, myKey } from '../../frame';
 
 const PREFIX = 'sanquan.typed.';
 /** A browser cannot store a chosen file, so files survive a link and Back, but no reload. */
 const files = new Map<string, Record<string, File>>();
 
-const keyOf = (name: string) => PREFIX + [status.value?.chain_id, me.value?.id, myKey.value?.key_id, name].join('.');
+/** It leaves out the chain's id, because a form may open before the node has answered. */
+const keyOf = (name: string) => PREFIX + [me.value?.id, myKey.value?.key_id, name].join('.');
 
 function withStorage<T>(use: (storage: Storage) => T): T | undefined {
   try {
