@@ -72,6 +72,15 @@ async function signInWithSlowClock(stage) {
   await refused;
 }
 
+/** The stage asks for reduced motion on every page. */
+async function waitWithoutMotion(stage) {
+  const clerk = await openConsoleAs(stage, MEMBER, { address: '#/finance/statement' });
+  await clerk.page.route(/format=words/, () => {}); // Without an answer, the button stays busy.
+  await clerk.click('Export CSV');
+  const icon = clerk.main.locator('.el-icon.is-loading');
+  assert.equal(await icon.evaluate((element) => window.getComputedStyle(element).animationIterationCount), '1');
+}
+
 test('the frame', async (t) => {
   const stage = await startStage();
   t.after(() => stage.close());
@@ -159,4 +168,5 @@ test('the frame', async (t) => {
 
   await t.test('a draft is shown only if its digest is the signed one', () => readDraft(stage, page));
   await t.test('a key that is kept elsewhere registers data through a file', () => signWithoutKey(stage));
+  await t.test('a busy button does not flicker when motion is reduced', () => waitWithoutMotion(stage));
 });
