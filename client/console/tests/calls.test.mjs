@@ -5,7 +5,8 @@ import { createHash, randomBytes } from 'node:crypto';
 import { after, before, test } from 'node:test';
 import { generateKey, toHex } from '../../typescript/dist/index.js';
 import { fileOf, openConsoleAs } from './clerk.mjs';
-import { barriers, sidewaysScrolling, watchReads, wrongWords } from './proofreader.mjs';
+import { barriers, sidewaysScrolling, wrongWords } from './proofreader.mjs';
+import { settled } from './reads.mjs';
 import { startStage } from './stage.mjs';
 
 const LONG = Boolean(process.env.SANQUAN_LONG);
@@ -39,13 +40,10 @@ async function listed(title, changes) {
   return { asset, content, grant, listing: await stage.play('listing', [owner, asset, SELLER, grant], changes) };
 }
 
-async function clerkOf(id) {
-  const clerk = await openConsoleAs(stage, id);
-  return Object.assign(clerk, { settled: watchReads(clerk.page) });
-}
+const clerkOf = (id) => openConsoleAs(stage, id);
 
-async function proofread({ page, settled }, name, language) {
-  await settled();
+async function proofread({ page }, name, language) {
+  await settled(page);
   await stage.shot(page, `calls-${name}-${language}`);
   const faults = [await wrongWords(page, language), await sidewaysScrolling(page), LONG ? await barriers(page) : []];
   stage.faults.push(...faults.flat().map((fault) => `${name} in ${language}: ${fault}`));

@@ -4,7 +4,8 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { after, before, test } from 'node:test';
 import { fileOf, openConsoleAs } from './clerk.mjs';
-import { barriers, sidewaysScrolling, watchReads, wrongWords } from './proofreader.mjs';
+import { barriers, sidewaysScrolling, wrongWords } from './proofreader.mjs';
+import { settled } from './reads.mjs';
 import { startStage } from './stage.mjs';
 import { cast, Story } from './story.mjs';
 
@@ -23,13 +24,10 @@ const approve = (office, subject) => stage.play('cli', ['approve', subject, '--w
 const entrusted = async () => (await stage.play('get', ['/v1/provisions?side=provider', BUREAU])).provisions;
 const shownCode = ({ page }) => page.url().split('/').pop();
 
-async function openInChinese(who, address = '#/products') {
-  const clerk = await openConsoleAs(stage, who, { address, language: 'zh' });
-  return Object.assign(clerk, { settled: watchReads(clerk.page) });
-}
+const openInChinese = (who, address = '#/products') => openConsoleAs(stage, who, { address, language: 'zh' });
 
-async function read({ page, settled }, name) {
-  await settled();
+async function read({ page }, name) {
+  await settled(page);
   await page.waitForFunction(() => !document.querySelector('[aria-busy=true]:not(button), .el-message'));
   findings.push(...(await wrongWords(page, 'zh')));
   await stage.shot(page, `entrust-${name}`);

@@ -1,8 +1,7 @@
 // Reads a page as a person sees it, and lists what should not be there.
-import assert from 'node:assert/strict';
 import axe from 'axe-core';
+import { settled } from './reads.mjs';
 
-const READS_MAX = 100;
 const MACHINE_TEXT = {
   'a hash or an id': /[0-9a-f]{12,}…|(?=\d*[a-f])[0-9a-f]{16,}|\bX-[A-Z]{2}|\d{6}[A-Z]\d{10}|\b\d+\.\d+\.\d+\.\d+/,
   'a code': /\b[A-Za-z]+_[A-Za-z]+|\b[SP]\d\d\b|\b\d\d0000\b|\b[a-z]{4,}\/[\w-]{3,}|\[object|undefined|NaN/,
@@ -57,38 +56,15 @@ export async function sidewaysScrolling(page) {
   return excess > 0 ? [`${excess} pixels too wide`] : [];
 }
 
-/** Returns a function that waits until the page has read all that it wants to. The ledger's pulse never ends. */
-export function watchReads(page) {
-  const open = new Set();
-  const begun = [];
-  page.on('request', (request) => {
-    if (request.url().endsWith('/v1/status')) return;
-    open.add(request);
-    begun.push(request.url());
-  });
-  page.on('response', (response) => open.delete(response.request()));
-  page.on('requestfailed', (request) => open.delete(request));
-  return async () => {
-    begun.length = 0;
-    for (let before = -1; before !== begun.length || open.size; ) {
-      assert(begun.length < READS_MAX, `the page keeps reading ${begun.at(-1)}`);
-      before = open.size ? -1 : begun.length;
-      await page.waitForTimeout(60);
-      await page.waitForFunction(() => !document.querySelector('[aria-busy=true]:not(button)'));
-    }
-  };
-}
-
 /** All findings on an English page, which it also reads in Chinese and at a phone's width. */
 export async function proofread(stage, page, name) {
   const speak = (language) => page.locator('header [lang]').filter({ hasText: language }).dispatchEvent('click');
   // The message after a signature stays in its language until it goes.
-  const settled = () =>
-    page.waitForFunction(() => !document.querySelector('[aria-busy=true]:not(button), .el-message'));
-  await settled();
+  const ready = () => page.waitForFunction(() => !document.querySelector('.el-message')).then(() => settled(page));
+  await ready();
   const found = await wrongWords(page, 'en');
   await stage.shot(page, `${name}.en`);
-  await speak('中文').then(settled);
+  await speak('中文').then(ready);
   found.push(...(await wrongWords(page, 'zh')));
   await page.setViewportSize({ width: 390, height: 844 });
   found.push(...(await barriers(page)), ...(await sidewaysScrolling(page)));

@@ -4,7 +4,7 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { fileOf, openConsoleAs } from './clerk.mjs';
-import { watchReads } from './proofreader.mjs';
+import { settled } from './reads.mjs';
 import { makeBankStatement, Showcase } from './showcase.mjs';
 import { startStage } from './stage.mjs';
 import { cast } from './story.mjs';
@@ -12,12 +12,11 @@ import { cast } from './story.mjs';
 const FOLDER = process.env.SANQUAN_SHOTS ?? fileURLToPath(new URL('../../../docs/images', import.meta.url));
 const WINDOW = { width: 1120, height: 1400 };
 const stage = await startStage({ portal: { host: true } });
-let clerk, settled;
+let clerk;
 
 async function become(who, address, site = '') {
   await clerk?.page.close();
   clerk = await openConsoleAs(stage, who, { address: `${site}#/nowhere` });
-  settled = watchReads(clerk.page);
   await clerk.visit(address);
 }
 
@@ -33,7 +32,7 @@ async function shoot(name, line) {
   await page.mouse.move(0, 0);
   await page.waitForFunction(() => !document.querySelector('.el-message'));
   for (const file of [`${name}.png`, `${name}.zh.png`]) {
-    await settled();
+    await settled(page);
     await page.evaluate(() => (document.activeElement.blur(), scrollTo(0, 0)));
     const clip = { x: 0, y: 0, width: WINDOW.width, height: await page.evaluate(findEnd, line) };
     const input = await page.screenshot({ clip, caret: 'initial' });

@@ -8,6 +8,7 @@ import { createInterface } from 'node:readline';
 import { fileURLToPath } from 'node:url';
 import { chromium } from 'playwright-core';
 import { PORTAL_NAME, startPortal } from './portal.mjs';
+import { watchReads } from './reads.mjs';
 
 const { env } = process;
 const beside = (name) => fileURLToPath(new URL(name, import.meta.url));
@@ -98,6 +99,7 @@ class Stage {
       'request',
       (request) => new URL(request.url()).origin === url.origin || this.faults.push(`asked ${request.url()}`),
     );
+    await page.addInitScript(watchReads, Number(env.SANQUAN_DELAY_SEED ?? 0));
     await page.goto(url.href);
     if (language === 'en') await page.getByRole('button', { name: 'English' }).click();
     if (as) await this.signIn(page, as);

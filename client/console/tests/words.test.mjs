@@ -5,7 +5,8 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { after, before, test } from 'node:test';
 import { gzipSync } from 'node:zlib';
-import { barriers, sidewaysScrolling, watchReads, wrongWords } from './proofreader.mjs';
+import { barriers, sidewaysScrolling, wrongWords } from './proofreader.mjs';
+import { settled } from './reads.mjs';
 import { files, startStage } from './stage.mjs';
 import { cast, tellStory } from './story.mjs';
 
@@ -91,14 +92,14 @@ const VISITS = {
   ],
   leader: ['inbox', 'proposal', 'proposal/{proposal} > Vote for'],
 };
-let stage, page, ids, settled;
+let stage, page, ids;
 
 const button = (name) => page.getByRole('button', { name, exact: true }).first();
 const speak = (language) => page.locator('header [lang]').filter({ hasText: language }).dispatchEvent('click');
 
 async function open(address) {
   await page.evaluate((hash) => (location.hash = hash), `#/${address.replace(/\{(\w+)\}/, (_, name) => ids[name])}`);
-  await settled();
+  await settled(page);
 }
 
 async function become(reader) {
@@ -114,6 +115,7 @@ async function proofread(reader, visit) {
   if (click) {
     await button(click).click();
     await page.locator('[data-test=sign]:enabled').waitFor();
+    await settled(page);
   }
   const found = await wrongWords(page, 'en');
   if (await button('Try again').count()) found.push(`an error: ${await page.getByRole('alert').first().innerText()}`);
@@ -122,7 +124,8 @@ async function proofread(reader, visit) {
   found.push(...(await barriers(page)), ...(await sidewaysScrolling(page)));
   await stage.shot(page, `${name}.phone`);
   if (click) await stage.dismiss(page);
-  await speak('中文').then(settled);
+  await speak('中文');
+  await settled(page);
   found.push(...(await sidewaysScrolling(page)));
   await stage.shot(page, `${name}.zh-phone`);
   await page.setViewportSize(DESKTOP);
@@ -136,7 +139,6 @@ before(async () => {
   stage = await startStage({ flags: ['--policy', 'yunnan'] });
   ids = { ...cast, ...(await tellStory(stage)) };
   page = await stage.open('#/verify');
-  settled = watchReads(page);
 });
 after(() => stage.close());
 
