@@ -5,6 +5,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { after, before, test } from 'node:test';
 import { fileOf, openConsoleAs } from './clerk.mjs';
+import { settled } from './reads.mjs';
 import { startStage } from './stage.mjs';
 
 // It takes two pieces to hand this file over.
@@ -139,7 +140,17 @@ test('a refused listing keeps its terms for the correction', async () => {
   await seller.act('Put it on sale', { Price: '368', 'Licence term': '365', 'VAT rate': '6' });
   await seller.sees('The exchange checks the listing');
   const [{ id }] = (await stage.play('get', [`/v1/market/listings?asset=${asset}`])).listings;
-  await stage.play('do', ['X-DATA-EXCHANGE', 'change_listing'], { listing: id, change: 'DELIST', reason: 'too dear' });
+  const refusals = [{ listing: id, change: 'DELIST', reason: 'too dear' }];
+  // The refusal falls between two reads of the page, so the first has the listing and the second does not.
+  await settled(seller.page);
+  await seller.page.route(new RegExp(`${asset}/steps\\?price=`), async (route) => {
+    const refusal = refusals.pop();
+    if (!refusal) return route.continue();
+    const response = await route.fetch();
+    await stage.play('do', ['X-DATA-EXCHANGE', 'change_listing'], refusal);
+    await route.fulfill({ response });
+  });
+  await seller.visit(`sell/${asset}`);
   await seller.sees('The last listing was refused');
   await seller.page
     .getByRole('banner')

@@ -28,16 +28,17 @@ import { addFile, list, processInPlace, sellAsItIs } from './operating';
 
 async function loadPlannedWay(code: string): Promise<{ way: Way; plan?: Plan }> {
   const plan = await loadPlan(code);
-  if (plan) {
-    // Terms that the node cannot read would keep this page shut for good.
-    const way = await loadWay(code, plan).catch((error) => {
-      if (!(error instanceof Problem && error.code === 'BAD_REQUEST')) throw error;
-    });
-    if (way && !way.listing) return { way, plan };
-    // The exchange may still refuse the listing, and the seller then corrects these terms.
-    if (!way || way.on_sale) await dropPlan(code);
-  }
-  return { way: await loadWay(code) };
+  if (!plan) return { way: await loadWay(code) };
+  // Terms that the node cannot read would keep this page shut for good.
+  const planned = await loadWay(code, plan).catch((error) => {
+    if (!(error instanceof Problem && error.code === 'BAD_REQUEST')) throw error;
+  });
+  if (planned && !planned.listing) return { way: planned, plan };
+  // The exchange may still refuse the listing, even before the next read. The seller then corrects these terms.
+  const isKept = planned && !planned.on_sale;
+  if (!isKept) await dropPlan(code);
+  const way = await loadWay(code);
+  return isKept && !way.listing ? { way, plan } : { way };
 }
 
 export async function loadProgress(code: string) {
